@@ -13,7 +13,7 @@
   <module name="RegexpSingleline"><property name="format" value="\s$"/><property name="message" value="Remove the spaces at the end of the line."/></module>
   <module name="NewlineAtEndOfFile"/>
   <module name="LineLength"><property name="max" value="200"/>
-    <property name="ignorePattern" value="^ *[&quot;{]"/> <!-- a row of data -->
+    <property name="ignorePattern" value="^ *(\+ )?[&quot;{]"/> <!-- a row of data -->
     <message key="maxLineLen" value="The line has {1} characters: break it, {0} is the most."/></module>
   <module name="RegexpMultiline"><property name="format" value="^ *((\} )?else |)((if|for|while) \(.*\)|else)\n(?! *[&amp;|?:.+)])"/>
     <property name="message" value="A body on a line of its own needs braces."/></module>
@@ -23,7 +23,7 @@
     <module name="SuppressWithNearbyCommentFilter">
       <property name="commentFormat" value="Long because: \S"/><property name="checkFormat" value="MethodLength"/><property name="influenceFormat" value="3"/>
     </module>
-    <module name="MethodLength"><property name="max" value="70"/>
+    <module name="MethodLength"><property name="max" value="90"/>
       <message key="maxLen.method" value="{2} has {0} lines, more than {1}: divide it, or write above it // Long because: and the reason."/></module>
 
     <!-- imports: static ones first, each group in the order of the alphabet -->

@@ -72,6 +72,7 @@ class RulesBeyondTheCertificateTest {
                         at + ",'facts':{'revision':" + revision + "}");
     }
 
+    // Long because: it is a table.
     static Stream<Arguments> histories() {
         return Stream.of(
                 arguments(

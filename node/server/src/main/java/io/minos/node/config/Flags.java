@@ -39,6 +39,7 @@ final class Flags {
         notSupportedYet();
     }
 
+    // Long because: it is a table.
     private void member() {
         used("name", Kind.TEXT, "default", MEMBER, "Human-readable name for this member.");
         used("data-dir", Kind.TEXT, "", MEMBER, "Path to the data directory (default '${name}.etcd').");
@@ -253,6 +254,7 @@ final class Flags {
                 "Time (in milliseconds) that an endpoint may be silent, even during a watch (0: no limit).");
     }
 
+    // Long because: it is a table.
     private void tlsAndCors() {
         security("cert-file", Kind.TEXT, "", Needs.CLIENT_TLS, "Path to the client server TLS cert file.");
         security("key-file", Kind.TEXT, "", Needs.CLIENT_TLS, "Path to the client server TLS key file.");

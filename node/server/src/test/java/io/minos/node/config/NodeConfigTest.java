@@ -331,6 +331,7 @@ class NodeConfigTest {
 
     // ---- what is refused
 
+    // Long because: it is a table.
     static Stream<String[]> misuses() {
         return Stream.of(new String[][] {
             {"--no-such", "2", "flag provided but not defined: -no-such"},

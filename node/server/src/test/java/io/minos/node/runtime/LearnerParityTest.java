@@ -40,6 +40,7 @@ class LearnerParityTest {
     @TempDir
     private Path directory;
 
+    // Long because: it lists every kind of request.
     /** Whether each is answered, or with which error it is refused. */
     private static Map<String, String> answers(URI member) throws Exception {
         ManagedChannel channel = NettyChannelBuilder.forAddress(member.getHost(), member.getPort())

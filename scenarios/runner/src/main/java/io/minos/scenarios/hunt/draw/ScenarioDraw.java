@@ -187,14 +187,7 @@ public final class ScenarioDraw {
         List<WorkloadDefinition> dealt = deal.at(seed - 1).stream()
                 .filter(judged(configured.promises())::contains)
                 .toList();
-        boolean dropsWatch = dice.apply("watch").chance(Odds.RUN_DROPS_WATCH)
-                && !profile.workloads.contains("watch")
-                && subject.program()
-                        .filter(store -> RunShapes.acceptedBy(store).has(Shape.REPEATED_KEYS))
-                        .isPresent();
-        List<WorkloadDefinition> judged = judged(configured.promises()).stream()
-                .filter(one -> !(dropsWatch && one instanceof WatchWorkload) || dealt.contains(one))
-                .toList();
+        List<WorkloadDefinition> judged = eligible(configured, profile, dealt, dice.apply("watch"));
         boolean light = dice.apply("light").chance(profile.lightShare)
                 && WorkloadDraw.forLightLoad(dealt).equals(dealt)
                 && WorkloadDraw.forLightLoad(workloads).stream().anyMatch(one -> one.share() > 0);
@@ -224,17 +217,9 @@ public final class ScenarioDraw {
                         && (!storm || nodes <= Collections.min(sizes.get(profile)) + 1));
         Setup setup = recorded ? full : full.withoutRecordedDisks();
         FaultDraw drawn = FaultDraw.of(profile, card.visit(), setup, threats, dimensions);
-        boolean leaks = profile == RunProfile.LEAKS;
-        // A member that joins would run the first version, which an upgraded cluster may refuse.
         List<FaultSpec> faults = drawn.allFaults();
-        boolean mixes = !leaks
-                && !faults.isEmpty()
-                && profile != RunProfile.OPERATIONS
-                && faults.stream()
-                        .noneMatch(fault -> fault.kind()
-                                .definition()
-                                .has(FaultTrait.CHANGES_MEMBERS, FaultTrait.DAMAGES_FILES, FaultTrait.RUNS_COMMAND));
-        List<Episode> episodes = new ArrayList<>(mixes ? versions.upgrades(dice.apply("versions"), setup) : List.of());
+        List<Episode> episodes = new ArrayList<>(
+                mixesVersions(profile, faults) ? versions.upgrades(dice.apply("versions"), setup) : List.of());
         episodes.addAll(drawn.episodes());
         Scenario base = subject.scenario();
         var cluster = new Scenario.Cluster(
@@ -264,7 +249,7 @@ public final class ScenarioDraw {
                 .withSeed(OptionalLong.of(seed))
                 .withPromises(subject.with(cluster.flags()).promises(nodes))
                 .avoidingKnownBugs(base.avoidKnownBugs())
-                .withLeaks(leaks)
+                .withLeaks(profile == RunProfile.LEAKS)
                 .withMajorityFirst(drawn.majorityFirst())
                 .withEpisodes(episodes)
                 // An aged store would not fit into a quota that was made small for filling.
@@ -279,6 +264,29 @@ public final class ScenarioDraw {
                         ? whole
                         : knownBugs.isPresent() ? knownBugs.get().withoutCorruption(whole) : whole;
         return new DrawnScenario(ScenarioText.full(scenario), scenario, Optional.of(profile.text()));
+    }
+
+    private List<WorkloadDefinition> eligible(
+            Subject configured, RunProfile profile, List<WorkloadDefinition> dealt, Dice dice) {
+        boolean dropsWatch = dice.chance(Odds.RUN_DROPS_WATCH)
+                && !profile.workloads.contains("watch")
+                && subject.program()
+                        .filter(store -> RunShapes.acceptedBy(store).has(Shape.REPEATED_KEYS))
+                        .isPresent();
+        return judged(configured.promises()).stream()
+                .filter(one -> !(dropsWatch && one instanceof WatchWorkload) || dealt.contains(one))
+                .toList();
+    }
+
+    /** A member that joins would run the first version, which an upgraded cluster may refuse. */
+    private static boolean mixesVersions(RunProfile profile, List<FaultSpec> faults) {
+        return profile != RunProfile.LEAKS
+                && !faults.isEmpty()
+                && profile != RunProfile.OPERATIONS
+                && faults.stream()
+                        .map(fault -> fault.kind().definition())
+                        .noneMatch(kind -> kind.has(
+                                FaultTrait.CHANGES_MEMBERS, FaultTrait.DAMAGES_FILES, FaultTrait.RUNS_COMMAND));
     }
 
     private Map<String, String> flags(RunProfile profile, Dice choice, boolean hasBallast, int slowdown) {
