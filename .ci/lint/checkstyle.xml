@@ -15,7 +15,7 @@
   <module name="LineLength"><property name="max" value="200"/>
     <property name="ignorePattern" value="^ *(\+ )?[&quot;{]"/> <!-- a row of data -->
     <message key="maxLineLen" value="The line has {1} characters: break it, {0} is the most."/></module>
-  <module name="RegexpMultiline"><property name="format" value="^ *((\} )?else |)((if|for|while) \(.*\)|else)\n(?! *[&amp;|?:.+)])"/>
+  <module name="RegexpMultiline"><property name="format" value="^ *((\} )?else |)((if|for|while) \(.*\)|else)\n(?! *([&amp;|?:.+)&lt;>=]|instanceof ))"/>
     <property name="message" value="A body on a line of its own needs braces."/></module>
 
   <!-- a longer method says why: see MethodLength -->
