@@ -32,10 +32,8 @@ record ChecksSection(Markup page, Judgement judgement) {
     }
 
     private void skipped(SkippedCheck check) {
-        page.open("details", "class", "check held").open("summary").leaf("span", "– skipped", "class", "badge skipped");
-        page.leaf("strong", check.check())
-                .leaf("span", check.reason(), "class", "reason")
-                .close();
+        page.open("details", "class", "check held").open("summary").span("badge skipped", "– skipped");
+        page.leaf("strong", check.check()).span("reason", check.reason()).close();
         page.paragraph("A skipped check neither passes nor fails, and a gate does not count it.")
                 .close();
     }
@@ -51,7 +49,7 @@ record ChecksSection(Markup page, Judgement judgement) {
         page.leaf("strong", check.check()).open("span", "class", "reason");
         if (check.verdict() == Verdict.VALID) {
             CheckResult.Basis basis = check.basis().orElseThrow();
-            page.leaf("span", basis.toString(), "class", basis == CheckResult.Basis.PROVED ? "passed proved" : "passed")
+            page.span(basis == CheckResult.Basis.PROVED ? "passed proved" : "passed", basis.toString())
                     .text(" ");
         }
         String losses =

@@ -84,10 +84,10 @@ record FaultsSection(Markup page, Judgement judgement) {
 
     private static Markup kind(FaultRecord fault) {
         Markup cell = Markup.strong(fault.kind());
-        if (fault.when() != null) cell.empty("br").leaf("span", "when: " + fault.when(), "class", "muted");
+        if (fault.when() != null) cell.empty("br").span("muted", "when: " + fault.when());
         fault.parameters()
-                .forEach((name, value) -> cell.empty("br")
-                        .leaf("span", RunFacts.label(name) + ": " + RunFacts.text(value), "class", "muted"));
+                .forEach((name, value) ->
+                        cell.empty("br").span("muted", RunFacts.label(name) + ": " + RunFacts.text(value)));
         return cell;
     }
 }

@@ -148,26 +148,31 @@ final class Intervals {
                 "left:" + Markup.string(Math.min(left, FULL - LEAST)) + "%;width:" + Markup.string(width) + "%");
     }
 
+    private void beginRow(String node) {
+        page.span("node", node).open("span", "class", "what");
+    }
+
+    private void beginTrack(String when) {
+        page.span("when", when).close().open("span", "class", "track");
+    }
+
     private void fault(FaultRecord fault) {
-        page.open("div", "class", "row fault")
-                .leaf("span", "fault", "class", "node")
-                .open("span", "class", "what");
+        page.open("div", "class", "row fault");
+        beginRow("fault");
         page.leaf("b", fault.kind())
                 .leaf("span", fault.target().isEmpty() ? "" : "of " + String.join(", ", fault.target()));
         String until = fault.healedNanos() == null ? ", never healed" : " to " + Units.moment(fault.healedNanos());
-        page.leaf("span", Units.moment(fault.effectNanos()) + until, "class", "when")
-                .close();
-        page.open("span", "class", "track");
+        beginTrack(Units.moment(fault.effectNanos()) + until);
         bar(fault.effectNanos(), healedNanos(fault), "fault-interval");
         page.close().close();
     }
 
     /** Marks when a violation without operations, such as a crash, was seen. */
     private void sighting() {
-        page.open("div", "class", "row fault impossible").leaf("span", "✗", "class", "node");
-        page.open("span", "class", "what")
-                .leaf("b", ViolationHeadline.of(exhibit.check(), anomaly).name());
-        page.leaf("span", Units.moment(toNanos), "class", "when").close().open("span", "class", "track");
+        page.open("div", "class", "row fault impossible");
+        beginRow("✗");
+        page.leaf("b", ViolationHeadline.of(exhibit.check(), anomaly).name());
+        beginTrack(Units.moment(toNanos));
         bar(toNanos, toNanos, "seen");
         page.close().close();
     }
@@ -175,23 +180,17 @@ final class Intervals {
     private void operation(Call call) {
         boolean culprit = exhibit.culprit().filter(call::equals).isPresent();
         page.open("details", "class", culprit ? "row impossible" : "row").open("summary");
-        page.leaf("span", call.node().isEmpty() ? "–" : call.node(), "class", "node")
-                .open("span", "class", "what");
+        beginRow(call.node().isEmpty() ? "–" : call.node());
         String abridged = abridgement.operation(call.says());
         says(abridged);
         page.leaf("span", outcome(call));
         String lasted = call.completedNanos() == null
                 ? ""
                 : " + " + Units.duration(call.completedNanos() - call.invokedNanos());
-        page.leaf(
-                        "span",
-                        lacksTimes
-                                ? "#" + call.index() + ", process " + call.process()
-                                : Units.moment(call.invokedNanos()) + lasted,
-                        "class",
-                        "when")
-                .close();
-        page.open("span", "class", "track");
+        beginTrack(
+                lacksTimes
+                        ? "#" + call.index() + ", process " + call.process()
+                        : Units.moment(call.invokedNanos()) + lasted);
         long to = call.completedNanos() == null ? toNanos : endNanos(call);
         bar(startNanos(call), to, "interval " + call.outcome().name().toLowerCase(Locale.ROOT));
         if (culprit) {
@@ -215,7 +214,7 @@ final class Intervals {
         if (arrow < 0) {
             page.leaf("b", says);
         } else {
-            page.leaf("b", says.substring(0, arrow)).leaf("span", says.substring(arrow), "class", "response");
+            page.leaf("b", says.substring(0, arrow)).span("response", says.substring(arrow));
         }
     }
 

@@ -83,7 +83,7 @@ public final class ComparisonPage {
     private void violation(News news, Finding finding) {
         page.open("div", "class", "news " + news.text())
                 .open("p")
-                .leaf("span", news.words(), "class", "word")
+                .span("word", news.words())
                 .text(" ")
                 .leaf("code", finding.id())
                 .text(" – " + finding.bug().title())

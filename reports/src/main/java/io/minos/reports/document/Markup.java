@@ -119,6 +119,10 @@ public final class Markup {
         return this;
     }
 
+    public Markup span(String css, Object content) {
+        return leaf("span", content, "class", css);
+    }
+
     public Markup paragraph(Object... parts) {
         return styled("", parts);
     }

@@ -159,7 +159,7 @@ public record RunsPage(Contents contents, Filter filter, String served) {
         List<Triage.Item> fresh = run.triage().fresh();
         fresh.stream().limit(FINDINGS).forEach(item -> finding(page, item));
         if (fresh.size() > FINDINGS) {
-            page.leaf("span", "and " + (fresh.size() - FINDINGS) + " more", "class", "muted");
+            page.span("muted", "and " + (fresh.size() - FINDINGS) + " more");
         }
         List<Triage.Item> known = run.triage().known();
         page.fold(known.size() + " known", () -> known.forEach(item -> finding(page, item)))

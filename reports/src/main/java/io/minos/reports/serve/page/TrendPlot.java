@@ -78,7 +78,7 @@ record TrendPlot(Markup page, Figure figure, List<JudgedRun> runs) {
                 .open("p")
                 .leaf("b", figure.words())
                 .text(" " + figure.text(figure.of(runs.get(runs.size() - 1))));
-        page.leaf("span", " newest, " + figure.text(measured[(measured.length - 1) / 2]) + " usual", "class", "muted")
+        page.span("muted", " newest, " + figure.text(measured[(measured.length - 1) / 2]) + " usual")
                 .close();
         page.open("svg", "aria-hidden", "true")
                 .empty("line", "x1", "0", "x2", "100%", "y1", TOP, "y2", TOP, "class", "grid");

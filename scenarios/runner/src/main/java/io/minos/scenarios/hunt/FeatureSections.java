@@ -152,7 +152,7 @@ record FeatureSections(Markup page, HuntSubject subject, FeatureCoverage coverag
     private void feature(String value, int runs) {
         page.open("code").text(value);
         if (runs > 0) {
-            page.leaf("span", " ×" + Units.count(runs), "class", "muted");
+            page.span("muted", " ×" + Units.count(runs));
         }
         page.close().text(" ");
     }

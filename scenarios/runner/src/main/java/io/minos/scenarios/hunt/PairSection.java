@@ -17,13 +17,13 @@ record PairSection(Markup page, PairCoverage coverage) {
         page.paragraph(coverage.inWords().orElseThrow() + " Two conditions meet if the history and the logs of a run"
                 + " with a verdict show both at the same time.");
         page.open("p", "class", "legend")
-                .leaf("span", "3", "class", "met")
+                .span("met", "3")
                 .text(" met in three runs ")
-                .leaf("span", "×", "class", "never")
+                .span("never", "×")
                 .text(" tried in vain ")
                 .leaf("span", "·")
                 .text(" not tried yet ")
-                .leaf("span", "–", "class", "excluded")
+                .span("excluded", "–")
                 .text(" impossible here")
                 .close();
         page.open("div", "class", "scroll")

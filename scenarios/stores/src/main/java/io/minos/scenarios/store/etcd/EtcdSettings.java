@@ -1,25 +1,14 @@
 package io.minos.scenarios.store.etcd;
 
 import io.minos.scenarios.store.SettingRange;
-import io.minos.scenarios.store.profile.ProgramProfile;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /** Fits the settings that a hunt draws, which stand in the profile, to a version of etcd. */
 public final class EtcdSettings {
     /** The variable that turns etcd's own assertions on. A scenario sets it among the flags. */
     static final String VERIFY = "ETCD_VERIFY";
-
-    /** Those of Raft, which the reference node has too. */
-    public static final List<SettingRange> OF_RAFT = ProgramProfile.of(Optional.ofNullable(
-                    EtcdSettings.class.getResource("/io/minos/scenarios/store/reference/profile.yaml")))
-            .settings()
-            .draw()
-            .stream()
-            .map(SettingRange::new)
-            .toList();
 
     private EtcdSettings() {}
 
