@@ -70,7 +70,7 @@ public final class ComparisonPage {
     }
 
     private void violations() {
-        if (comparison.findings().isEmpty()) page.note("Neither side shows any.");
+        if (comparison.findings().isEmpty()) page.note("Neither side has a violation.");
         for (News news : News.values()) {
             List<Finding> findings = comparison.findings(news);
             page.foldIf(news == News.KNOWN, Units.count(findings.size(), "known finding"), () -> {
