@@ -23,6 +23,7 @@ class SummaryTest {
     void texts_from_outside_cannot_format_the_page_or_break_a_table() {
         assertThat(Markdown.escaped("a|b\nc")).isEqualTo("a\\|b c");
         assertThat(Markdown.escaped("<b>*x*_y_`z`[l](u)</b>")).isEqualTo("\\<b\\>\\*x\\*\\_y\\_\\`z\\`\\[l\\](u)\\</b\\>");
+        assertThat(Markdown.escaped("&amp;")).isEqualTo("\\&amp;");
         assertThat(Markdown.escaped("back\\slash")).isEqualTo("back\\\\slash");
     }
 

@@ -35,7 +35,8 @@ public final class Markdown {
         if (!(node instanceof Element element) || isDecoration(element)) return inline(node);
         return switch (element.name()) {
             case "h1", "h2", "h3" -> "#".repeat(element.name().charAt(1) - '0') + " " + line(element);
-            case "p" -> element.attribute("class").equals("lead") ? "**" + line(element) + "**" : line(element);
+            case "p" ->
+                element.attribute("class").matches("lead|sentence") ? "**" + line(element) + "**" : line(element);
             case "ul", "ol" ->
                 lines(
                         element.find("li").stream()
@@ -125,7 +126,7 @@ public final class Markdown {
 
     /** Returns the text on one line, with nothing in it that is taken for Markdown or HTML. */
     public static String escaped(String text) {
-        return Markup.oneLine(text).replaceAll("[\\\\`*_\\[\\]<>|~#]", "\\\\$0");
+        return Markup.oneLine(text).replaceAll("[\\\\`*_\\[\\]<>|~#&]", "\\\\$0");
     }
 
     /** Returns a code span that renders as exactly this text. */

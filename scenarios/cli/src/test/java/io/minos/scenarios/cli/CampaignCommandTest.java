@@ -337,7 +337,7 @@ class CampaignCommandTest {
                 .contains(
                         "# MISSING",
                         "**8 runs: 2 valid, 6 missing.**",
-                        "## Found and not counted: 4",
+                        "## Not counted: 4",
                         "Shard 2/2 is missing; runs of its own: 4.",
                         "none: there is no campaign in it.",
                         "result format 99",

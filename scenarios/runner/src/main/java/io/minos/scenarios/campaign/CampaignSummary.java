@@ -65,8 +65,8 @@ record CampaignSummary(Markup page, CampaignState campaign, Triage triage) {
         notValid(runs);
         coverage.forEach((target, table) ->
                 page.section("Coverage of all runs on " + target, new CoverageSection(page, table)::gaps));
-        return Markdown.of(page.section(
-                "Found and not counted: " + campaign.unusable().size(), () -> page.list("", campaign.unusable())));
+        return Markdown.of(
+                page.section("Not counted: " + campaign.unusable().size(), () -> page.list("", campaign.unusable())));
     }
 
     private void matrix(List<CampaignRun> runs) {

@@ -214,7 +214,26 @@ public final class RunCommand extends StoreCommand {
     }
 
     RunPlanner planner() {
-        return new RunPlanner(hold.environment(baseline.read(), this::terminal), RunOptions.NONE.with(RunOption.TARGET, target).with(RunOption.UPGRADE_TO, upgrades).with(RunOption.NODES, nodes).with(RunOption.HOSTS, hosts).with(RunOption.GATEWAY, gateway).with(RunOption.TLS, tls).with(RunOption.TIME_LIMIT, timeLimit).with(RunOption.WORKLOAD, workloads).with(RunOption.AVOID_KNOWN_BUGS, avoidKnownBugs).with(RunOption.RATE, rate).with(RunOption.CONCURRENCY, concurrency).with(RunOption.KEEP, keep).with(RunOption.FAIL_FAST, failFast).with(RunOption.TOXIPROXY, toxiproxy).with(RunOption.SEGMENT, segment).with(RunOption.CHECK_TIME, checkTime.text()).with(RunOption.DRY_RUN, dryRun).setting(set.values()), attach);
+        RunOptions options = RunOptions.NONE
+                .with(RunOption.TARGET, target)
+                .with(RunOption.UPGRADE_TO, upgrades)
+                .with(RunOption.NODES, nodes)
+                .with(RunOption.HOSTS, hosts)
+                .with(RunOption.GATEWAY, gateway)
+                .with(RunOption.TLS, tls)
+                .with(RunOption.TIME_LIMIT, timeLimit)
+                .with(RunOption.WORKLOAD, workloads)
+                .with(RunOption.AVOID_KNOWN_BUGS, avoidKnownBugs)
+                .with(RunOption.RATE, rate)
+                .with(RunOption.CONCURRENCY, concurrency)
+                .with(RunOption.KEEP, keep)
+                .with(RunOption.FAIL_FAST, failFast)
+                .with(RunOption.TOXIPROXY, toxiproxy)
+                .with(RunOption.SEGMENT, segment)
+                .with(RunOption.CHECK_TIME, checkTime.text())
+                .with(RunOption.DRY_RUN, dryRun)
+                .setting(set.values());
+        return new RunPlanner(hold.environment(baseline.read(), this::terminal), options, attach);
     }
 
     /** Returns the file or built-in name of the first scenario that the command line names. */
