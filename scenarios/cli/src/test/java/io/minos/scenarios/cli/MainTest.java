@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.minos.scenarios.installation.Version;
 import io.minos.scenarios.scenario.catalogue.Catalogue;
+import io.minos.scenarios.store.Stores;
 import java.io.FilterWriter;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -126,7 +127,8 @@ class MainTest {
                         + String.join(", ", Catalogue.names()) + ", or give a YAML file"),
                 Arguments.of(new String[] {"run", "--nodes", "x"}, "minos: Invalid value for option '--nodes': 'x' is not an int (see minos run --help)"),
                 Arguments.of(new String[] {"run", "--nodes", "99"}, "minos: nodes must be 1 to 9, not 99"),
-                Arguments.of(new String[] {"run", "--target", "consul"}, "minos: --target cannot be \"consul\"; allowed are reference, reference:COMMAND, etcd, etcd:PATH, kine, kine:PATH, kine:postgres, kine:PATH+postgres, kubernetes, kubernetes:PATH, kubernetes:STORE, kubernetes:PATH+STORE, mariadb, mariadb:PATH, mariadb:galera, mariadb:galera:PATH, nats, nats:PATH, postgres, postgres:DIRECTORY, redis, redis:PATH, valkey, valkey:PATH, zookeeper, zookeeper:PATH, program:FILE"),
+                Arguments.of(new String[] {"run", "--target", "consul"}, "minos: --target cannot be \"consul\"; allowed are "
+                        + String.join(", ", Stores.targets())),
                 Arguments.of(new String[] {"run", "--target", "etcd:/no/such/etcd"}, "minos: /no/such/etcd is not an executable file"),
                 Arguments.of(new String[] {"run", "--attach", "etcd-1.invalid:2379", "--target", "reference"}, "minos: --attach excludes --nodes and a built-in --target, since the cluster already exists"),
                 Arguments.of(new String[] {"run", "--attach", "ftp://etcd-1.invalid"},

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minos.scenarios.pool.Ending;
 import io.minos.scenarios.scenario.ScenarioException;
+import io.minos.scenarios.store.Stores;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -141,7 +142,8 @@ class SuiteTest {
                         " line 1, column 13: scenarios[0] is kils, and there is neither a file DIR/kils nor a built-in scenario of that name (did you mean kills?)"),
                 Arguments.of(
                         "scenarios: [smoke]\ntargets: [etdc]\nseeds: 1",
-                        " line 2, column 11: targets[0] cannot be \"etdc\"; allowed are reference, reference:COMMAND, etcd, etcd:PATH, kine, kine:PATH, kine:postgres, kine:PATH+postgres, kubernetes, kubernetes:PATH, kubernetes:STORE, kubernetes:PATH+STORE, mariadb, mariadb:PATH, mariadb:galera, mariadb:galera:PATH, nats, nats:PATH, postgres, postgres:DIRECTORY, redis, redis:PATH, valkey, valkey:PATH, zookeeper, zookeeper:PATH, program:FILE (did you mean etcd?)"),
+                        " line 2, column 11: targets[0] cannot be \"etdc\"; allowed are "
+                                + String.join(", ", Stores.targets()) + " (did you mean etcd?)"),
                 Arguments.of(
                         "scenarios: [smoke]\nseeds: 5..1",
                         " line 2, column 1: seeds must be one number or a range such as 1..5, not \"5..1\""),

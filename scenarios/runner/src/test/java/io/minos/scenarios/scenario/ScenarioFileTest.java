@@ -15,11 +15,13 @@ import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
+import io.minos.scenarios.store.Stores;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -103,7 +105,8 @@ class ScenarioFileTest {
                 Arguments.of(SMALL + "concurrency: 0\n", "f.yaml: concurrency must be 1 to 200, not 0"),
                 Arguments.of(SMALL + "seed: x\n", "f.yaml: seed must be a whole number such as 7, not \"x\""),
                 Arguments.of(SMALL + "cluster: {target: consul}\n",
-                        "f.yaml: cluster.target cannot be \"consul\"; allowed are etcd, etcd:PATH, kine, kine:PATH, kine:PATH+postgres, kine:postgres, kubernetes, kubernetes:PATH, kubernetes:PATH+STORE, kubernetes:STORE, mariadb, mariadb:PATH, mariadb:galera, mariadb:galera:PATH, nats, nats:PATH, postgres, postgres:DIRECTORY, program:FILE, redis, redis:PATH, reference, reference:COMMAND, valkey, valkey:PATH, zookeeper, zookeeper:PATH"),
+                        "f.yaml: cluster.target cannot be \"consul\"; allowed are "
+                                + String.join(", ", new TreeSet<>(Stores.targets()))),
                 Arguments.of(SMALL + "cluster: {nodes: 0}\n", "f.yaml: cluster nodes must be 1 to 9, not 0"),
                 Arguments.of(SMALL + "cluster: {disk: much}\n", "f.yaml: cluster.disk must be a size such as 192MiB, not \"much\""),
                 Arguments.of(SMALL + "cluster: {flags: [a]}\n", "f.yaml: cluster.flags must be a mapping of names to values"),
