@@ -105,7 +105,7 @@ class ViolationHeadlineTest {
 
     @Test
     void every_invariant_of_the_simulator_has_its_own_headline() throws IOException {
-        Pattern named = Pattern.compile("new BrokenPromise\\((?:\\w+ \\? )?\"([a-z-]+[a-z])\"");
+        Pattern named = Pattern.compile("new BrokenPromise\\(\\s*(?:\\w+\\s+\\? )?\"([a-z-]+[a-z])\"");
         Set<String> invariants = new TreeSet<>();
         for (String module : List.of("../node/sim", "../scenarios/sim")) {
             try (Stream<Path> files = Files.walk(Path.of(module, "src/main/java"))) {
