@@ -312,7 +312,7 @@ class KubernetesJobsTest {
 
         assertThat(output)
                 .contains("shard-1-of-2/hunt.html", "shard-2-of-2/hunt.html")
-                .containsPattern("The hunts are joined. In \\S+ there were 2 runs");
+                .containsPattern("hunted +\\S+, 2 runs: .* The hunts are joined");
         assertThat(directory.resolve("whole/hunt.html")).isNotEmptyFile();
     }
 
