@@ -37,7 +37,7 @@ class StoreNeutralityTest {
     private static final String POD_NAME_LABEL = "statefulset.kubernetes.io/pod-name";
 
     /** The order of the workloads decides what a seed draws, and one of them has this name. */
-    private static final String WORKLOAD_NAMES = "\"api\", \"kubernetes\"";
+    private static final String WORKLOAD_NAMES = "\"api\",\\s+\"kubernetes\"";
 
     private static final Pattern COMMENT_OR_LITERAL = Pattern.compile("(?s)//[^\\n]*+|/\\*.*?\\*/"
             + "|\"\"\".*?(?<!\\\\)\"\"\"|\"(?:\\\\.|[^\"\\\\]++)*+\"|'(?:\\\\.|[^'\\\\])++'");
@@ -94,7 +94,7 @@ class StoreNeutralityTest {
         for (MatchResult imported : ETCD_IMPORT.matcher(code).results().toList()) {
             code = code.replace(imported.group(), "").replaceAll("\\b" + imported.group(1) + "\\b", "");
         }
-        code = code.replace(POD_NAME_LABEL, "").replace(WORKLOAD_NAMES, "");
+        code = code.replace(POD_NAME_LABEL, "").replaceAll(WORKLOAD_NAMES, "");
         NAME.matcher(RELEASED.matcher(code).replaceAll("")).results().forEach(name -> found.add(name.group()));
         return found;
     }

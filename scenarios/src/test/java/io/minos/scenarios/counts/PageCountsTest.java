@@ -377,6 +377,7 @@ class PageCountsTest {
     private static String markdown(String summary) {
         return summary.replaceAll("(?m)^- (?!Operations).*$", "")
                 .replaceAll("\\\\", "")
+                .replace("**", "")
                 .replace(" | ", " ");
     }
 
