@@ -1,5 +1,6 @@
 package io.minos.reports;
 
+import io.minos.checker.measure.service.AvailabilityCheck;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Call;
 import io.minos.checker.verdict.CheckResult;
@@ -10,6 +11,7 @@ import io.minos.checker.verdict.Violations;
 import io.minos.reports.finding.RunFinding;
 import io.minos.reports.finding.RunFindings;
 import io.minos.reports.finding.Triage;
+import io.minos.reports.text.ViolationHeadline;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -72,6 +74,18 @@ public record Exhibit(CheckResult check, Fingerprint fingerprint, long count, An
         return kinds.values();
     }
 
+    /** A service limit is an objective and no guarantee, and its figures say all. */
+    boolean isMissedLimit() {
+        return check.check().equals(AvailabilityCheck.NAME);
+    }
+
+    /** Returns the sentence that says what went wrong. */
+    String headline() {
+        return isMissedLimit()
+                ? anomaly.summary()
+                : ViolationHeadline.of(check, anomaly).sentence();
+    }
+
     /** The operation that was told what cannot be. */
     Optional<Call> culprit() {
         Impossible impossible = anomaly.impossible();
@@ -89,8 +103,15 @@ public record Exhibit(CheckResult check, Fingerprint fingerprint, long count, An
             RunFindings.examples(judgement, finding).stream()
                     .limit(1)
                     .filter(example -> exhibits.stream().noneMatch(exhibit -> exhibit.leads(finding)))
-                    .forEach(example ->
-                            exhibits.add(new Exhibit(example.check(), example.fingerprint(), 1, example.anomaly())));
+                    .forEach(example -> exhibits.add(new Exhibit(
+                            example.check(),
+                            example.fingerprint(),
+                            exhibits.stream()
+                                    .filter(one -> one.fingerprint.equals(example.fingerprint()))
+                                    .mapToLong(Exhibit::count)
+                                    .max()
+                                    .orElse(1),
+                            example.anomaly())));
         }
         return exhibits;
     }

@@ -1,14 +1,15 @@
 package io.minos.reports;
 
 import io.minos.checker.measure.liveness.RecoveryCheck;
+import io.minos.checker.measure.service.AvailabilityCheck;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.reports.finding.CrashText;
 import io.minos.reports.text.PassLimit;
-import io.minos.reports.text.ViolationHeadline;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -65,7 +66,7 @@ public record Headline(Verdict verdict, String sentence) {
     }
 
     private static Optional<String> happened(Judgement judgement) {
-        return Exhibit.first(judgement).map(first -> ViolationHeadline.of(first.check(), first.anomaly()).sentence());
+        return Exhibit.first(judgement).map(Exhibit::headline);
     }
 
     /** Returns sentences, with a space before them, about the failures of Minos in a run that is INVALID all the same. */
@@ -77,9 +78,17 @@ public record Headline(Verdict verdict, String sentence) {
         return judgement.harnessFailures().stream().map(Headline::ended).collect(Collectors.joining(" "));
     }
 
-    /** Returns the sentences that name the violated guarantees. */
+    /** Returns the sentences that name the violated guarantees, and the missed limits apart from them. */
     static String violated(Judgement judgement) {
-        List<CheckResult> broken = judgement.checks().stream().filter(c -> c.verdict() == Verdict.INVALID).toList();
+        Map<Boolean, List<CheckResult>> ofLimits = judgement.checks().stream().filter(c -> c.verdict() == Verdict.INVALID)
+                .collect(Collectors.partitioningBy(c -> c.check().equals(AvailabilityCheck.NAME)));
+        String missed = ofLimits.get(true).stream().map(check -> "missed its service limits"
+                + (check.anomalyCount() == 1 ? "." : " " + check.anomalyCount() + " times.")).collect(Collectors.joining());
+        if (missed.isEmpty()) return violated(judgement, ofLimits.get(false));
+        return ofLimits.get(false).isEmpty() ? "The store " + missed : violated(judgement, ofLimits.get(false)) + " It also " + missed;
+    }
+
+    private static String violated(Judgement judgement, List<CheckResult> broken) {
         return switch (broken.size()) {
             case 0 -> "The store violated a guarantee: " + ended(judgement.reason());
             case 1 -> "The store violated a guarantee, " + broken.get(0).check() + ": " + ended(reason(judgement, broken.get(0)));

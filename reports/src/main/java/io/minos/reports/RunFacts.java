@@ -25,8 +25,10 @@ import io.minos.checker.workload.PlannedWorkloads;
 import io.minos.reports.finding.Baseline;
 import io.minos.reports.finding.RunFinding;
 import io.minos.reports.finding.RunFindings;
+import io.minos.reports.runs.Provenance;
 import io.minos.reports.text.CrashFiles;
 import io.minos.reports.text.NextCommands;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -112,6 +114,14 @@ public record RunFacts(Map<String, Object> run, String directory) {
     /** The command that does the run again; empty: it was no run of Minos, and whoever recorded it did not say. */
     public Optional<String> again() {
         return run.get(COMMAND) instanceof String command ? Optional.of(command) : Optional.empty();
+    }
+
+    /** Returns the command that shrinks the run, if Minos can start it again from its own scenario. */
+    public Optional<String> shrink() {
+        return Optional.of(Path.of(directory))
+                .filter(place -> Files.exists(place.resolve("scenario.yaml")) && !LongRunReports.isLongRun(place)
+                        && !new Provenance(run).isAttached())
+                .map(place -> NextCommands.of(run).line("shrink", place));
     }
 
     /** Whether the history was recorded by another tool, which may have injected faults that Minos does not know of. */

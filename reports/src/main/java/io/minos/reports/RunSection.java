@@ -7,7 +7,6 @@ import io.minos.checker.verdict.Verdict;
 import io.minos.reports.document.Markup;
 import io.minos.reports.document.Table;
 import io.minos.reports.plot.Units;
-import io.minos.reports.series.Percentiles;
 import io.minos.reports.series.Series;
 import io.minos.reports.text.PlanText;
 import java.util.Map;
@@ -80,13 +79,14 @@ record RunSection(Markup page, Judgement judgement, RunFacts facts) {
                 Units.count(all),
                 Units.share(counts.ok(), all) + " ok, " + Units.share(counts.fail(), all) + " fail, "
                         + Units.share(counts.info(), all) + " info");
-        Percentiles ok = series.latency();
-        page.tile(
-                "Median latency",
-                ok.count() == 0 ? "–" : Units.duration(ok.p50Nanos()),
-                ok.count() == 0
-                        ? "no ok operation"
-                        : "p99 " + Units.duration(ok.p99Nanos()) + ", max " + Units.duration(ok.maxNanos()));
+        judgement
+                .availability()
+                .load()
+                .ifPresent(load -> page.tile(
+                        "Median latency",
+                        Units.duration(load.p50Nanos()),
+                        "p99 " + Units.duration(load.p99Nanos()) + "; successes "
+                                + Units.rate(load.perSecond(load.successes()))));
         var outages = judgement.availability().windows();
         long longest = outages.stream()
                 .mapToLong(outage -> outage.toNanos() - outage.fromNanos())

@@ -56,11 +56,22 @@ record VerdictHeader(Markup page, RunReport report) {
             page.styled("lead", TriageText.outcome(judgement).orElse(""));
             findingsAndCaveats(triage);
         } else {
-            happened(Exhibit.first(judgement).orElseThrow());
+            Exhibit first = Exhibit.first(judgement).orElseThrow();
+            page.styled("lead", first.headline());
+            if (!first.isMissedLimit()) happened(first);
+            judgement.availability().degradation().ifPresent(sentence -> page.styled("seen", sentence));
+            if (!judgement.harnessFailures().isEmpty())
+                page.styled("seen", Headline.alsoFailed(judgement).strip());
             page.open("details").leaf("summary", "Findings: " + triage.sentence());
             TriageText.write(page, triage);
             page.styled("meaning", Headline.violated(judgement)).close();
             caveats(caveat -> !caveat.topic().equals(Caveats.PROMISES));
+        }
+        if (verdict == Verdict.INVALID) {
+            page.group("dl", "commands", () -> {
+                report.facts().again().ifPresent(command -> page.term("Repeat it", Markup.code(command)));
+                report.facts().shrink().ifPresent(command -> page.term("Shrink it", Markup.code(command)));
+            });
         }
         page.close();
     }
@@ -91,14 +102,16 @@ record VerdictHeader(Markup page, RunReport report) {
             page.open("p", "class", "hypothesis " + VerdictMark.css(stated.outcome()))
                     .text("Hypothesis: " + stated.text() + " ")
                     .leaf("b", VerdictMark.glyph(stated.outcome()) + " " + stated.ended());
-            page.leaf("span", stated.why()).close();
+            // The line below it has the figures of a missed limit.
+            boolean isRepeated = Exhibit.first(report.judgement())
+                    .filter(Exhibit::isMissedLimit)
+                    .isPresent();
+            page.leaf("span", isRepeated ? "" : stated.why()).close();
         }
     }
 
-    /** What went wrong, what was seen and when, and what the guarantee demands: the picture follows. */
+    /** What was seen and when, and what the guarantee demands: the picture follows. */
     private void happened(Exhibit exhibit) {
-        page.styled(
-                "lead", ViolationHeadline.of(exhibit.check(), exhibit.anomaly()).sentence());
         Optional<CauseText> cause = RunFindings.cause(report.judgement(), exhibit.anomaly());
         cause.flatMap(CauseText::extent)
                 .ifPresent(extent ->
@@ -135,10 +148,6 @@ record VerdictHeader(Markup page, RunReport report) {
                     .leaf("summary", "The whole description")
                     .paragraph(whole)
                     .close();
-        }
-        report.judgement().availability().degradation().ifPresent(sentence -> page.styled("seen", sentence));
-        if (!report.judgement().harnessFailures().isEmpty()) {
-            page.styled("seen", Headline.alsoFailed(report.judgement()).strip());
         }
     }
 

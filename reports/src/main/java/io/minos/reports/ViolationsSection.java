@@ -111,10 +111,9 @@ record ViolationsSection(Markup page, RunReport report, boolean hasTimeline) {
         steps(exhibit);
         logged(exhibit, clues);
         page.open("p", "class", "muted")
-                .text((exhibit.count() == 1
-                                ? "The check reports this one example"
-                                : "The smallest of " + Units.count(exhibit.count()))
-                        + "; fingerprint ")
+                .text(Units.count(exhibit.count()) + " of the check's "
+                        + Units.count(exhibit.check().anomalyCount(), "violation")
+                        + (exhibit.count() == 1 ? " has" : " have") + " this fingerprint: ")
                 .leaf("code", exhibit.fingerprint())
                 .close();
         page.close();
@@ -188,7 +187,7 @@ record ViolationsSection(Markup page, RunReport report, boolean hasTimeline) {
                         .min()
                         .orElse(nanos);
         long from = Math.max(first, nanos - LOGGED_BEFORE_NANOS) - LOGGED_AFTER_NANOS;
-        NodeWords.Excerpt excerpt = report.words().get().between(from, nanos + LOGGED_AFTER_NANOS);
+        NodeWords.Excerpt excerpt = report.words().get().around(from, nanos, nanos + LOGGED_AFTER_NANOS);
         List<NodeWords.Line> lines = excerpt.lines();
         String span = "from " + Units.moment(Math.max(0, from)) + " to " + Units.moment(nanos + LOGGED_AFTER_NANOS);
         if (!excerpt.undated().isEmpty()) {
@@ -201,7 +200,7 @@ record ViolationsSection(Markup page, RunReport report, boolean hasTimeline) {
         if (lines.isEmpty()) {
             return;
         }
-        String part = excerpt.count() > lines.size() ? "the last " + lines.size() + " of " : "";
+        String part = excerpt.count() > lines.size() ? "the nearest " + lines.size() + " of " : "";
         page.open("details")
                 .leaf("summary", "What the nodes logged " + span + ": " + part + Units.count(excerpt.count(), "line"));
         page.open("pre", "class", "scroll");

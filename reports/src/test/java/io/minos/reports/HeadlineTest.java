@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.registry.CheckContext;
+import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Judgement.Availability;
@@ -82,6 +83,16 @@ class HeadlineTest {
         assertThat(line(Verdict.INVALID, 0, 0, check("set", Verdict.INVALID), check("watch", Verdict.VALID))).isEqualTo("INVALID: The store violated a guarantee, set: because of set.");
         assertThat(line(Verdict.INVALID, 0, 0, check("set", Verdict.INVALID), check("watch", Verdict.INVALID), check("lock", Verdict.UNKNOWN))).isEqualTo("INVALID: The store violated 2 of 3 guarantees: set, watch.");
         assertThat(line(Verdict.INVALID, 0, 0)).isEqualTo("INVALID: The store violated a guarantee: the reason.");
+    }
+
+    @Test
+    void a_missed_limit_is_not_called_a_violated_guarantee() {
+        var missed = new CheckResult("availability", "", Verdict.INVALID, "",
+                List.of(new Anomaly("errors", "9 of 20 requests failed.", null, List.of(), List.of())), 1, Map.of(), 1);
+
+        assertThat(line(Verdict.INVALID, 0, 0, missed)).isEqualTo("INVALID: 9 of 20 requests failed. The store missed its service limits.");
+        assertThat(line(Verdict.INVALID, 0, 0, missed, check("set", Verdict.INVALID)))
+                .endsWith("The store violated a guarantee, set: because of set. It also missed its service limits.");
     }
 
     @Test

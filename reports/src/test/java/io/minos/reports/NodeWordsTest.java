@@ -44,7 +44,7 @@ class NodeWordsTest {
                                 "    at a line without a time",
                                 "2026-01-01 12:00:09.000000 I | late")));
 
-        assertThat(words.between(2 * SECOND, 4 * SECOND).lines())
+        assertThat(words.around(2 * SECOND, 4 * SECOND, 4 * SECOND).lines())
                 .extracting(NodeWords.Line::node, line -> line.nanos() / 1_000_000)
                 .containsExactly(tuple("n2", 2_900L), tuple("n2", 2_900L), tuple("n1", 3_000L));
     }
@@ -53,21 +53,22 @@ class NodeWordsTest {
     void a_log_in_the_time_of_another_place_is_understood() {
         NodeWords words = words(
                 Map.of("n1", log("2026-01-01T17:30:01.500 INFO  begins", "2026-01-01T17:30:05.500 INFO  hears of it")));
-        assertThat(words.between(4 * SECOND, 6 * SECOND).lines())
+        assertThat(words.around(4 * SECOND, 6 * SECOND, 6 * SECOND).lines())
                 .extracting(NodeWords.Line::text)
                 .containsExactly("2026-01-01T17:30:05.500 INFO  hears of it");
     }
 
     @Test
-    void of_too_many_lines_the_last_are_told() {
+    void of_too_many_lines_those_nearest_to_the_moment_are_told_and_most_are_from_before_it() {
         String[] many = IntStream.range(0, 500)
-                .mapToObj(i -> "2026-01-01T12:00:02.000 " + i)
+                .mapToObj(i -> "2026-01-01T12:00:02.%03d %d".formatted(i, i))
                 .toArray(String[]::new);
-        NodeWords.Excerpt excerpt = words(Map.of("n1", log(many))).between(0, 9 * SECOND);
+        NodeWords.Excerpt excerpt = words(Map.of("n1", log(many))).around(0, 1_600_000_000, 9 * SECOND);
         List<NodeWords.Line> lines = excerpt.lines();
         assertThat(excerpt.count()).isEqualTo(500);
         assertThat(lines).hasSize(40);
-        assertThat(lines.get(39).text()).endsWith("499");
+        assertThat(lines.getFirst().text()).endsWith(" 71");
+        assertThat(lines.getLast().text()).endsWith(" 110");
     }
 
     @Test
@@ -75,7 +76,7 @@ class NodeWordsTest {
         NodeWords words = words(
                 Map.of("n1", log("7:M 01 Jan 2026 12:00:02.000 * Ready"), "n2", log("tick 17: ready"), "n3", log()));
 
-        NodeWords.Excerpt excerpt = words.between(0, 9 * SECOND);
+        NodeWords.Excerpt excerpt = words.around(0, 9 * SECOND, 9 * SECOND);
 
         assertThat(excerpt.lines()).extracting(NodeWords.Line::node).containsExactly("n1");
         assertThat(excerpt.undated()).containsExactly("n2");

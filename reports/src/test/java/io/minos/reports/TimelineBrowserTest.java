@@ -177,6 +177,7 @@ class TimelineBrowserTest extends TimelineFixture {
         tab.enter("outcome", "ok");
         assertThat(tab.shown()).containsExactly(at(20));
         assertThat(tab.text("#count")).isEqualTo("1 of 9 operations");
+        assertThat(tab.text("#scope")).isEmpty();
         tab.enter("node", "n3");
         assertThat(tab.shown()).isEmpty();
 
@@ -262,6 +263,7 @@ class TimelineBrowserTest extends TimelineFixture {
         tab.awaitText("#explanation", "#" + at(330) + " write x=2\nthen x is 2\n");
         assertThat(tab.text("#explanation .blocked")).contains("#" + at(400), "is impossible: x is 2");
         assertThat(tab.shown()).contains(at(330), at(400)).doesNotContain(at(20), at(600));
+        assertThat(tab.text("#scope")).isEqualTo("only those of violation 1");
         assertThat(browser.evaluate("(s => s.points.steps.every((point, i, all) => point.at > s.axis.start[point.row]"
                         + " && point.at < s.axis.end[point.row] && point.at > (all[i - 1]?.at ?? 0)))(timeline.scene)"))
                 .as("each step lies within its operation and after the one before")

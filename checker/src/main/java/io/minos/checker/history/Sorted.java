@@ -21,4 +21,10 @@ public final class Sorted {
         }
         return low;
     }
+
+    /** Returns the elements whose numbers are at least {@code from} and below {@code to}. */
+    public static <T> List<T> between(long from, long to, List<T> sorted, ToLongFunction<T> numberOf) {
+        int first = firstNotBelow(from, sorted, numberOf);
+        return sorted.subList(first, Math.max(first, firstNotBelow(to, sorted, numberOf)));
+    }
 }

@@ -43,9 +43,9 @@ record Experiments(History history) {
                 "the service stayed degraded after the last heal, and the scenario has no limits.after to judge that");
     }
 
-    /** Limits that held say nothing of faults that were not there. */
+    /** Limits that held say nothing of faults that were not there, and do not outweigh a user's probe. */
     private Hypothesis byLimits(String text, List<CheckResult> results) {
-        for (String check : List.of(AvailabilityCheck.NAME, FAULTS_CHECK)) {
+        for (String check : List.of(AvailabilityCheck.NAME, F.TEST_COMMANDS, FAULTS_CHECK)) {
             for (CheckResult result : results) {
                 if (result.check().equals(check) && result.verdict() != Verdict.VALID) {
                     return new Hypothesis(text, result.verdict(), result.reason());

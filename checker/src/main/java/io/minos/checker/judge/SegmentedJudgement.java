@@ -81,6 +81,8 @@ public final class SegmentedJudgement {
     /** Those of the first segment in which the store stayed degraded, or else of the last segment. */
     private @Nullable ServiceLevels levels;
 
+    private final List<ServiceLevels.Period> loads = new ArrayList<>();
+
     private ApiCoverage coverage = ApiCoverage.NONE;
     private Experiment experiment = Experiment.NONE;
     private Verdict gravest = Verdict.VALID;
@@ -202,6 +204,7 @@ public final class SegmentedJudgement {
         service.writeOutages()
                 .forEach(one -> writeOutages.add(new Window(start + one.fromNanos(), start + one.toNanos())));
         if (levels == null || levels.degraded() == null) levels = service;
+        if (service.load() != null) loads.add(service.load());
     }
 
     private Availability availability() {
@@ -219,7 +222,25 @@ public final class SegmentedJudgement {
                                 levels.after(),
                                 levels.degraded(),
                                 levels.unrecovered(),
-                                levels.degradedExcuse()));
+                                levels.degradedExcuse(),
+                                load()));
+    }
+
+    /** Percentiles cannot be added up, so they are those of the slowest segment. */
+    private ServiceLevels.@Nullable Period load() {
+        return loads.stream()
+                .reduce((some, next) -> new ServiceLevels.Period(
+                        some.nanos() + next.nanos(),
+                        some.requests() + next.requests(),
+                        some.errors() + next.errors(),
+                        some.successes() + next.successes(),
+                        some.reads() + next.reads(),
+                        some.writes() + next.writes(),
+                        Math.max(some.p50Nanos(), next.p50Nanos()),
+                        Math.max(some.p99Nanos(), next.p99Nanos()),
+                        Map.of(),
+                        Map.of()))
+                .orElse(null);
     }
 
     private void addOperations(History history, Judgement judgement) {

@@ -169,6 +169,11 @@ public record Judgement(int formatVersion, Verdict verdict, String reason, Map<S
             return service == null ? Optional.empty() : service.degradation();
         }
 
+        /** Returns the figures of the whole load, which every page shows. */
+        public Optional<ServiceLevels.Period> load() {
+            return Optional.ofNullable(service).map(ServiceLevels::load);
+        }
+
         /** Returns the times of a second or more in which writes were tried and none succeeded, if they are known. */
         public List<Window> writeOutages() {
             return service == null ? List.of() : service.writeOutages();

@@ -12,12 +12,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param longest the longest outage of each measure that the run has measured
  * @param writeOutages the times of a second or more in which writes were tried and none succeeded
- * @param before the load before the first fault; null if there was none, as for the other periods
+ * @param before the steady state before the first fault; null if there was none, as for the other periods
  * @param during the load from the first fault to the last heal
  * @param after the load after the last heal
  * @param degraded the second half of {@code after}, only if the service was then still much worse than before
  * @param unrecovered the nodes that served no request after the last heal
  * @param degradedExcuse a clause with what may explain {@code degraded}, if that need not be the store
+ * @param load the whole load; null also in the result of a version that did not measure it
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record ServiceLevels(
@@ -28,7 +29,8 @@ public record ServiceLevels(
         @Nullable Period after,
         @Nullable Period degraded,
         List<String> unrecovered,
-        @Nullable String degradedExcuse) {
+        @Nullable String degradedExcuse,
+        @Nullable Period load) {
 
     public ServiceLevels {
         longest = Parts.map(longest);
@@ -63,7 +65,7 @@ public record ServiceLevels(
      * The figures of a part of the load. A success counts where it ends, and all else where its request arrives.
      *
      * @param reads the successful reads, as {@code writes} are the successful writes
-     * @param p50Nanos the median latency of the responses and timeouts; 0 if there were none
+     * @param p50Nanos the median latency, which errors can only raise
      * @param byError the number of errors by name, as {@code errorsByNode} has it by node
      */
     @JsonInclude(JsonInclude.Include.NON_EMPTY)

@@ -1,6 +1,7 @@
 package io.minos.reports.compare;
 
 import io.minos.checker.verdict.Verdict;
+import io.minos.reports.Reports;
 import io.minos.reports.compare.Finding.News;
 import io.minos.reports.document.Markup;
 import io.minos.reports.document.Page;
@@ -9,8 +10,10 @@ import io.minos.reports.document.VerdictMark;
 import io.minos.reports.plot.Patterns;
 import io.minos.reports.plot.Units;
 import io.minos.reports.runs.RecordedRun;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** {@code compare.html}: one file like a run's report. What is new first, then pictures, then tables. */
@@ -21,14 +24,17 @@ public final class ComparisonPage {
     private static final int SHOWN_MAX = 500;
 
     private final Comparison comparison;
+    private final Function<Path, String> address;
     private final Markup page = new Markup();
 
-    private ComparisonPage(Comparison comparison) {
+    private ComparisonPage(Comparison comparison, Function<Path, String> address) {
+        this.address = address;
         this.comparison = comparison;
     }
 
-    public static String html(Comparison comparison) {
-        return new ComparisonPage(comparison).write();
+    /** @param address returns the address of a file of a run, as seen from the page */
+    public static String html(Comparison comparison, Function<Path, String> address) {
+        return new ComparisonPage(comparison, address).write();
     }
 
     private String write() {
@@ -92,7 +98,7 @@ public final class ComparisonPage {
         page.open("p", "class", "muted")
                 .text(seen("A", finding.inA(), comparison.a()) + ", " + seen("B", finding.inB(), comparison.b())
                         + ". Example: ")
-                .leaf("code", finding.example().directory())
+                .leaf("a", Markup.code(finding.example().directory().toString()), "href", report(finding.example()))
                 .text(", " + finding.fingerprint())
                 .close()
                 .close();
@@ -122,7 +128,8 @@ public final class ComparisonPage {
                     page.close();
                     more(pairs.size());
                 });
-        page.note("A seed with the verdicts of A and B; a strong frame where they differ.");
+        page.note(
+                "Each seed has the verdicts of A and B, which lead to their reports, and a strong frame where they differ.");
     }
 
     private void pair(Pair pair) {
@@ -133,9 +140,19 @@ public final class ComparisonPage {
                                 : " and " + pair.b().seed()));
         for (RecordedRun run : List.of(pair.a(), pair.b())) {
             Verdict verdict = run.judgement().verdict();
-            page.leaf("b", VerdictMark.glyph(verdict), "class", VerdictMark.css(verdict), "title", verdict);
+            page.leaf(
+                    "a",
+                    Markup.of("b", VerdictMark.glyph(verdict), "class", VerdictMark.css(verdict)),
+                    "href",
+                    report(run),
+                    "title",
+                    verdict + ": " + run.directory());
         }
         page.close();
+    }
+
+    private String report(RecordedRun run) {
+        return address.apply(run.directory().resolve(Reports.HTML));
     }
 
     private void remarks() {

@@ -71,8 +71,7 @@ final class GateSarif {
                 "fullDescription",
                 object(
                         "text",
-                        (violation ? "The store violated a guarantee: " : "A demand of the release gate is not met: ")
-                                + title + "."),
+                        (violation ? "A run failed: " : "A demand of the release gate is not met: ") + title + "."),
                 "help",
                 object(
                         "text",

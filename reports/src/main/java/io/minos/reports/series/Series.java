@@ -69,8 +69,4 @@ public record Series(
         return samples.isEmpty();
     }
 
-    /** Of all ok operations. */
-    public Percentiles latency() {
-        return Percentiles.of(samples.stream().filter(s -> s.outcome() == Event.Type.OK).mapToLong(Sample::latencyNanos).toArray());
-    }
 }

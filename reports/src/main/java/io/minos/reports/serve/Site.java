@@ -6,6 +6,7 @@ import io.minos.reports.Reports;
 import io.minos.reports.compare.Comparison;
 import io.minos.reports.compare.ComparisonPage;
 import io.minos.reports.compare.Pair;
+import io.minos.reports.document.Page;
 import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.serve.page.Filter;
 import io.minos.reports.serve.page.Frame;
@@ -100,7 +101,8 @@ final class Site {
                         Path.of(run.path()),
                         JudgementFile.read(root.resolve(run.path()).resolve(Reports.RESULT))))
                 .toList();
-        return page(ComparisonPage.html(Comparison.of(new Pair(runs.get(0), runs.get(1)))));
+        return page(ComparisonPage.html(
+                Comparison.of(new Pair(runs.get(0), runs.get(1))), file -> Links.RUNS + Page.address(file.toString())));
     }
 
     private JudgedRun judged(String path) {

@@ -61,6 +61,7 @@ export class Display {
     let events = 0;
     if (filtered) for (const row of rows) if (run.operations.outcome[row] === EVENT) events++;
     fill(byId('count'), filtered && `${grouped(rows.length - events)} of `, counted(this.operationCount, 'operation'));
+    fill(byId('scope'), view.scope === 'violation' && `only those of violation ${view.violation}`);
     byId('count').title = events ? `and ${counted(events, 'watch response')}` : '';
     byId('clear').hidden = !filtered;
     for (const entry of byId('explanation').querySelectorAll('[data-row]')) {

@@ -3,6 +3,7 @@ package io.minos.reports.compare;
 import static io.minos.reports.compare.MadeUp.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.reports.document.Page;
 import io.minos.reports.runs.RecordedRun;
 import io.minos.reports.runs.RecordedRuns;
 import java.io.StringReader;
@@ -44,8 +45,9 @@ class ComparisonPageTest {
     @Test
     void everything_is_on_the_page() throws Exception {
         Comparison comparison = sample();
-        String text =
-                parsed(ComparisonPage.html(comparison)).getDocumentElement().getTextContent();
+        String text = parsed(ComparisonPage.html(comparison, file -> Page.address(file.toString())))
+                .getDocumentElement()
+                .getTextContent();
 
         assertThat(text)
                 .contains(comparison.words(), comparison.sentence(), MadeUp.WATCH, "lease/lease/comes-back")
@@ -57,7 +59,8 @@ class ComparisonPageTest {
     @Test
     void texts_from_files_stay_texts() throws Exception {
         RecordedRun hostile = run(HOSTILE, 1, Map.of("scenario", HOSTILE), "a/b/" + HOSTILE);
-        Document page = parsed(ComparisonPage.html(Comparison.of(MadeUp.runs(), MadeUp.runs(hostile))));
+        Document page = parsed(ComparisonPage.html(
+                Comparison.of(MadeUp.runs(), MadeUp.runs(hostile)), file -> Page.address(file.toString())));
 
         assertThat(page.getElementsByTagName("script").getLength()).isZero();
         assertThat(page.getDocumentElement().getTextContent())
@@ -71,6 +74,15 @@ class ComparisonPageTest {
     void a_sample_to_look_at() throws Exception {
         Files.writeString(
                 Files.createDirectories(Path.of(System.getProperty("show"))).resolve(ComparisonPage.NAME),
-                ComparisonPage.html(sample()));
+                ComparisonPage.html(sample(), file -> Page.address(file.toString())));
+    }
+
+    @Test
+    void every_verdict_of_a_pair_links_to_its_report() {
+        Comparison comparison = sample();
+
+        assertThat(ComparisonPage.html(comparison, file -> "to/" + file))
+                .contains("href=\"to/" + comparison.pairs().getFirst().a().directory() + "/report.html\"")
+                .contains("href=\"to/" + comparison.pairs().getLast().b().directory() + "/report.html\"");
     }
 }

@@ -102,7 +102,7 @@ final class MadeUp {
                 outages,
                 List.of(new Judgement.Recovery("f1", null, outageMillis, null)),
                 List.of(),
-                new ServiceLevels(Map.of(), outages, null, null, null, null, List.of(), null));
+                new ServiceLevels(Map.of(), outages, null, null, null, null, List.of(), null, null));
         List<Performance> speed = List.of(
                 new Performance("read", 900, 800, 0, 100, 5e9 / p50, p50, 9 * p50, 99 * p50),
                 new Performance("write", 90, 80, 0, 10, 5e8 / p50, 2 * p50, 9 * p50, 99 * p50));

@@ -88,7 +88,7 @@ class GatedServiceTest {
         var longest = Map.of(measured, new LongestOutage(least * MILLI, most * MILLI, open));
 
         List<Finding> findings = findings(
-                "limits", with(new ServiceLevels(longest, List.of(), null, null, null, null, List.of(), null)));
+                "limits", with(new ServiceLevels(longest, List.of(), null, null, null, null, List.of(), null, null)));
 
         assertThat(findings).extracting(Finding::verdict).containsExactly(expected);
         assertThat(findings.get(0).says()).contains(says);
@@ -96,9 +96,10 @@ class GatedServiceTest {
 
     @Test
     void a_degraded_store_is_named_by_the_last_line_and_by_the_gate() {
-        RecordedRun slow = with(new ServiceLevels(Map.of(), List.of(), STEADY, FAILING, SLOW, SLOW, List.of(), null));
+        RecordedRun slow =
+                with(new ServiceLevels(Map.of(), List.of(), STEADY, FAILING, SLOW, SLOW, List.of(), null, null));
         RecordedRun recovered =
-                with(new ServiceLevels(Map.of(), List.of(), STEADY, FAILING, STEADY, null, List.of(), null));
+                with(new ServiceLevels(Map.of(), List.of(), STEADY, FAILING, STEADY, null, List.of(), null, null));
 
         String figures =
                 "10 requests a second at a median of 600 ms, against 125 requests a second at a median of 2.0 ms";
@@ -116,7 +117,7 @@ class GatedServiceTest {
     @Test
     void a_summary_shows_the_periods_side_by_side_with_errors_and_members_that_did_not_recover() {
         RecordedRun run =
-                with(new ServiceLevels(Map.of(), List.of(), STEADY, FAILING, SLOW, SLOW, List.of("n1"), null));
+                with(new ServiceLevels(Map.of(), List.of(), STEADY, FAILING, SLOW, SLOW, List.of("n1"), null, null));
 
         assertThat(Summary.markdown(run.judgement()))
                 .contains(

@@ -104,7 +104,7 @@ class SeriesCollectorTest {
         Series series = finish();
         assertThat(series.samples()).hasSize(5_000);
         assertThat(series.buckets().stream().mapToLong(Bucket::completions).sum()).isEqualTo(5_000);
-        assertThat(series.kinds().stream().flatMap(kind -> kind.perBucket().stream()).mapToLong(Long::longValue).sum()).isEqualTo(series.latency().count());
+        assertThat(series.kinds().stream().flatMap(kind -> kind.perBucket().stream()).mapToLong(Long::longValue).sum()).isEqualTo(series.samples().stream().filter(sample -> sample.outcome() == Event.Type.OK).count());
         long failed = series.buckets().stream().mapToLong(b -> b.fail() + b.info()).sum();
         assertThat(series.errors().stream().flatMapToLong(e -> LongStream.concat(LongStream.empty(), e.perBucket().stream().mapToLong(n -> n))).sum()).isEqualTo(failed);
         assertThat(series.buckets()).hasSizeBetween(60, 181);

@@ -2,6 +2,7 @@ package io.minos.reports.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.reports.plot.Units;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.Socket;
@@ -163,5 +164,18 @@ class ReportServerTest {
             socket.getOutputStream().write((head + "\r\nConnection: close\r\n\r\n").getBytes(StandardCharsets.UTF_8));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
         }
+    }
+
+    @Test
+    void the_list_has_the_load_that_happened_and_the_verdicts_of_gates_and_finds_a_run_by_its_headline()
+            throws IOException {
+        runs.file(
+                "gate/gate.json",
+                "{\"exitCode\": 2, \"headline\": \"NOT ENOUGH EVIDENCE\", \"sentence\": \"Too few runs.\"}");
+
+        assertThat(get("/"))
+                .containsSubsequence("? UNKNOWN", "/runs/gate/gate.html", "NOT ENOUGH EVIDENCE: Too few runs.")
+                .contains(">" + Units.duration(11_000_000_000L) + "<");
+        assertThat(get("/?q=violated+a+guarantee")).contains("/runs/new/").doesNotContain("/runs/old/");
     }
 }

@@ -2,8 +2,10 @@ package io.minos.reports.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.verdict.Verdict;
 import io.minos.reports.serve.shelf.Contents;
 import io.minos.reports.serve.shelf.JudgedRun;
+import io.minos.reports.serve.shelf.ManyRuns;
 import io.minos.reports.serve.shelf.NoRun;
 import io.minos.reports.serve.shelf.Progress;
 import io.minos.reports.serve.shelf.Shelf;
@@ -17,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -58,7 +61,7 @@ class ShelfTest {
         Contents contents = shelf().contents();
 
         assertThat(contents.runs()).extracting(JudgedRun::path).containsExactly("smoke-2", "nightly/runs/smoke-1");
-        assertThat(contents.reports()).containsExactly("nightly/campaign.json");
+        assertThat(contents.reports()).extracting(ManyRuns::page).containsExactly("nightly/summary.md");
         Map<String, String> why = contents.others().stream().collect(Collectors.toMap(NoRun::path, NoRun::why));
         assertThat(why).hasSize(7);
         assertThat(why.get("half")).contains("is not a result file");
@@ -74,10 +77,12 @@ class ShelfTest {
     void a_hunt_is_listed_by_its_page_and_its_findings_are_no_missing_runs() throws IOException {
         runs.file("hunt/findings/gap/issue.md", "");
         runs.file("hunt/hunt.html", "");
+        runs.file("hunt/hunt.json", "{\"exitCode\": 1, \"sentence\": \"One finding.\"}");
 
         Contents contents = shelf().contents();
 
-        assertThat(contents.reports()).containsExactly("hunt/hunt.html");
+        assertThat(contents.reports())
+                .containsExactly(new ManyRuns("hunt/hunt.html", Optional.of(Verdict.INVALID), "One finding."));
         assertThat(contents.others()).isEmpty();
     }
 

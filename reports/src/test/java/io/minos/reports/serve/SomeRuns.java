@@ -6,6 +6,7 @@ import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Fingerprint;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Performance;
+import io.minos.checker.verdict.ServiceLevels;
 import io.minos.checker.verdict.Verdict;
 import io.minos.checker.verdict.Violations;
 import java.io.IOException;
@@ -60,7 +61,30 @@ record SomeRuns(Path root) {
                 facts,
                 checks,
                 List.of(),
-                new Judgement.Availability(List.of(), List.of(), List.of()),
+                new Judgement.Availability(
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        new ServiceLevels(
+                                Map.of(),
+                                List.of(),
+                                null,
+                                null,
+                                null,
+                                null,
+                                List.of(),
+                                null,
+                                new ServiceLevels.Period(
+                                        11_000_000_000L,
+                                        900,
+                                        20,
+                                        880,
+                                        880,
+                                        0,
+                                        2_000_000,
+                                        9_000_000,
+                                        Map.of(),
+                                        Map.of()))),
                 new Judgement.Counts(900, 880, 10, 10, Map.of()),
                 List.of(new Performance("read", 900, 880, 10, 10, 60, 2_000_000, 9_000_000, 30_000_000)));
         Path directory = Files.createDirectories(root.resolve(path));

@@ -5,10 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.history.HistoryReader;
-import io.minos.checker.judge.JudgementFile;
 import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.process.Exec;
-import io.minos.reports.text.NextCommands;
 import io.minos.scenarios.cli.Cli;
 import io.minos.scenarios.manual.Manual;
 import java.io.File;
@@ -127,11 +125,10 @@ class JavaStoreTest {
         String report = Files.readString(run.resolve("report.html")).replace("&#39;", "'");
         type(printed(report, "run") + " --out " + work.resolve("again"), 1);
         type(printed(report, "recheck"), 1);
-        // A failed JUnit test prints this command. The run remembers its class path, so the option is not needed.
-        String shrink = NextCommands.of(
-                        JudgementFile.read(run.resolve("result.json")).run())
-                .line("shrink", run)
-                .replace(" --classpath '" + classes + "'", "");
+        String header = report.substring(report.indexOf("<header"), report.indexOf("</header>"));
+        assertThat(printed(header, "run")).isEqualTo(printed(report.substring(report.indexOf("</header>")), "run"));
+        // The run remembers its class path, so the option is not needed.
+        String shrink = printed(header, "shrink").replace(" --classpath '" + classes + "'", "");
         assertThat(shrink).doesNotContain("--classpath");
         String shrunk = "";
         // A busy machine needs longer to repeat the run.

@@ -81,7 +81,10 @@ public final class TestCommandsCheck implements Check {
                         .noneMatch(note -> note.isMet() && note.source().startsWith(name() + "/"))) {
             ruling.doubt("no command met an assertion (if exit statuses decide, set nonzeroExit: invalid)");
         }
-        checkReach(history, ruling);
+        // A health probe says by its exit status whether it was served, and may ask an application above the store.
+        if (!nonzeroExit.equals("invalid") || byName.keySet().stream().anyMatch(CommandRole::isDriver)) {
+            checkReach(history, ruling);
+        }
         return ruling.result(all.stream().filter(Operation::ok).count() + " of " + Quantity.of(all.size(), "command")
                 + " succeeded" + underFaults + (unused.isEmpty() ? "" : "; not run: " + String.join(", ", unused)));
     }

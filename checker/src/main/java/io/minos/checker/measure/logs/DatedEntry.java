@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public record DatedEntry(int number, long nanos, String text, String frame) {
     public static final long NO_TIME = Long.MIN_VALUE;
     /** A line is cut only after its passwords are masked, but no more than this is kept until then. */
-    private static final int KEPT_MAX = 4_000;
+    static final int KEPT_MAX = 4_000;
 
     private static final int TEMPLATE_WORDS_MAX = 24;
     /** A structured entry has its variable parts in fields after the message. Only those of an error tell much. */
@@ -108,6 +108,10 @@ public record DatedEntry(int number, long nanos, String text, String frame) {
     }
 
     public Level level() {
+        return level(text);
+    }
+
+    static Level level(String text) {
         Matcher level = LEVEL.matcher(text);
         if (!level.find()) return Level.NONE;
         return level.group("error") != null

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -66,17 +67,22 @@ public record RepeatedLines(History history, Map<String, Supplier<Stream<String>
             return ERROR.matcher(line).find();
         }
 
+        /** The store itself says that such a line is routine, whichever errors it quotes. */
+        private boolean isInformative() {
+            return Set.of(DatedEntry.Level.INFO, DatedEntry.Level.DEBUG).contains(DatedEntry.level(line));
+        }
+
         boolean complains() {
             return reportsFailure() || WARNING.matcher(line).find();
         }
 
         /** A mere warning, as of a slow request, is none. */
         boolean reportsFailure() {
-            return isError() || FAILURE.matcher(line).find();
+            return !isInformative() && (isError() || FAILURE.matcher(line).find());
         }
 
         String sentence() {
-            return node + " kept logging this line, " + Quantity.of(count, "time")
+            return node + " kept logging lines like this, " + Quantity.of(count, "time")
                     + (firstNanos == UNDATED ? "" : String.format(Locale.ROOT, " from %,.1f s on", firstNanos / 1e9))
                     + ": " + line + (line.endsWith(".") ? "" : ".");
         }
@@ -195,10 +201,13 @@ public record RepeatedLines(History history, Map<String, Supplier<Stream<String>
         long nanos = UNDATED;
         try (Stream<String> lines = clock.lines(logs.getOrDefault(node, Stream::empty))) {
             for (Iterator<String> rest = lines.iterator(); rest.hasNext(); ) {
-                String line = NodeLogs.shortened(rest.next());
+                String whole = rest.next();
+                String line = NodeLogs.shortened(whole);
                 nanos = clock.nanos(line).orElse(nanos);
                 if (nanos > toNanos || NO_MESSAGE.matcher(line).lookingAt()) continue;
-                Repeat repeat = byWords.computeIfAbsent(NodeLogs.withoutNumbers(line), absent -> new Repeat(node));
+                Repeat repeat = byWords.computeIfAbsent(
+                        NodeLogs.withoutNumbers(whole.substring(0, Math.min(whole.length(), DatedEntry.KEPT_MAX))),
+                        absent -> new Repeat(node));
                 if (nanos != UNDATED && nanos < fromNanos) {
                     repeat.routine |= nanos < routineNanos;
                 } else if (repeat.count++ == 0) {

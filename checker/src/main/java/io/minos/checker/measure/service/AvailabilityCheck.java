@@ -6,10 +6,8 @@ import io.minos.checker.check.Ruling;
 import io.minos.checker.history.History;
 import io.minos.checker.history.index.EventIndex;
 import io.minos.checker.linear.Budget;
-import io.minos.checker.measure.service.LimitTrial.Finding;
 import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Measure;
-import io.minos.checker.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +18,8 @@ public final class AvailabilityCheck implements Check {
     public static final String NAME = "availability";
     /** The field of the run event with the longest outages allowed, in milliseconds by {@link Measure#text}. */
     public static final String LIMITS = "limitsMillis";
+    /** The field of the run event with the nodes that the load goes to, unless it goes to all. */
+    public static final String CLIENT_NODES = "clientNodes";
 
     @Override
     public String name() {
@@ -58,34 +58,25 @@ public final class AvailabilityCheck implements Check {
     }
 
     private static List<String> judge(ServiceLimits limits, ServiceCurves curves, Ruling ruling) {
-        if (limits.isEmpty()) return List.of();
-        Tally before = Tally.of(curves, curves.before());
-        var during = new LimitTrial(
-                Tally.of(curves, curves.during()),
-                curves.faults().isEmpty() ? "during the load" : "during the faults",
-                before,
-                curves.interference());
-        long withinMillis = limits.within().toMillis();
-        var after = new LimitTrial(
-                Tally.of(curves, curves.after(limits.within().toNanos())),
-                withinMillis == 0 ? "after the last heal" : "from " + withinMillis + " ms after the last heal on",
-                before,
-                curves.interference());
         List<String> held = new ArrayList<>();
-        limits.during().forEach(limit -> report(during.judge(limit), kind(limit, false), ruling, held));
-        limits.after().forEach(limit -> report(after.judge(limit), kind(limit, true), ruling, held));
+        LoadParts parts = curves.parts();
+        long withinNanos = limits.within().toNanos();
+        for (ServiceLimit limit : limits.during()) {
+            LimitTrial trial = LimitTrial.of(limit, curves, limits.window());
+            report(trial.judge(parts.eachFault(), parts.during()), kind(limit, false), ruling, held);
+        }
+        for (ServiceLimit limit : limits.after()) {
+            LimitTrial trial = LimitTrial.of(limit, curves, limits.window());
+            report(trial.judge(parts.eachHeal(withinNanos), parts.after(withinNanos)), kind(limit, true), ruling, held);
+        }
         return held;
     }
 
-    private static void report(Finding finding, String kind, Ruling ruling, List<String> held) {
-        String text = finding.text();
-        if (finding.verdict() == Verdict.VALID) {
-            held.add(text);
-        } else if (finding.verdict() == Verdict.UNKNOWN) {
-            ruling.doubt(text);
-        } else {
-            ruling.anomaly(
-                    kind, Character.toUpperCase(text.charAt(0)) + text.substring(1) + ".", null, List.of(), List.of());
+    private static void report(LimitTrial.WindowFinding finding, String kind, Ruling ruling, List<String> held) {
+        switch (finding.verdict()) {
+            case VALID -> held.add(finding.clause());
+            case UNKNOWN -> ruling.doubt(finding.clause());
+            case INVALID -> ruling.anomaly(kind, finding.clause() + ".", null, List.of(), List.of());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.minos.checker.measure.service;
 
+import io.minos.checker.history.Sorted;
 import io.minos.checker.measure.service.Periods.Interval;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -85,7 +86,9 @@ record Curve(List<Request> requests, Periods load, long startNanos, long endNano
                 // The clients have stopped, and their pause is no time without service.
                 if (loadEnd > from) outages.add(Outage.unobserved(from, loadEnd));
                 long resumed = from < probedUntil ? probedUntil : nextArrival(from);
-                if (resumed < to) outages.add(outage(resumed, to, ended, resumed, first, success));
+                long next = firstInvocations[Sorted.firstNotBelow(resumed + 1, requests, Request::endNanos)];
+                if (resumed < to)
+                    outages.add(outage(resumed, to, ended, Math.clamp(next, resumed, to), first, success));
             } else if (from < to) {
                 outages.add(outage(from, to, ended, Math.min(tried, to), first, success));
             }

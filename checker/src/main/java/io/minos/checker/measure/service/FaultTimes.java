@@ -6,7 +6,6 @@ import io.minos.checker.verdict.Judgement.FaultRecord;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.ToLongFunction;
 
 /** When the faults of a run were in force. A query takes logarithmic time. */
 final class FaultTimes {
@@ -14,6 +13,7 @@ final class FaultTimes {
     private final List<FaultRecord> byEffect;
     private final List<FaultRecord> byHeal;
     private final Periods inForce;
+    private final Periods calms;
 
     FaultTimes(List<FaultRecord> faults) {
         all = faults;
@@ -24,6 +24,10 @@ final class FaultTimes {
                 .sorted(Comparator.comparingLong(FaultTimes::healNanos))
                 .toList();
         inForce = Periods.of(faults.stream().map(FaultTimes::interval).toList());
+        calms = Periods.of(firstInjectionNanos(), Periods.NEVER)
+                .minus(Periods.of(faults.stream()
+                        .map(fault -> new Interval(fault.injectedNanos(), healNanos(fault)))
+                        .toList()));
     }
 
     /** Returns {@link Periods#NEVER} for a fault that was not healed. */
@@ -44,8 +48,9 @@ final class FaultTimes {
         return all.isEmpty();
     }
 
-    Periods inForce() {
-        return inForce;
+    /** Returns the times from a heal that leaves no fault in force to the next injection. */
+    Periods calms() {
+        return calms;
     }
 
     long firstInjectionNanos() {
@@ -67,22 +72,16 @@ final class FaultTimes {
 
     /** Returns the faults that took effect after one instant and before another. */
     List<FaultRecord> begunBetween(long fromNanos, long toNanos) {
-        return between(byEffect, FaultRecord::effectNanos, fromNanos, toNanos);
+        return Sorted.between(fromNanos + 1, toNanos, byEffect, FaultRecord::effectNanos);
     }
 
     /** Returns the faults that were healed after one instant and before another, in that order. */
     List<FaultRecord> healedBetween(long fromNanos, long toNanos) {
-        return between(byHeal, FaultTimes::healNanos, fromNanos, toNanos);
+        return Sorted.between(fromNanos + 1, toNanos, byHeal, FaultTimes::healNanos);
     }
 
     Optional<FaultRecord> lastHealedBy(long nanos) {
         int later = Sorted.firstNotBelow(nanos + 1, byHeal, FaultTimes::healNanos);
         return later == 0 ? Optional.empty() : Optional.of(byHeal.get(later - 1));
-    }
-
-    private static List<FaultRecord> between(
-            List<FaultRecord> sorted, ToLongFunction<FaultRecord> time, long from, long to) {
-        int first = Sorted.firstNotBelow(from + 1, sorted, time);
-        return sorted.subList(first, Math.max(first, Sorted.firstNotBelow(to, sorted, time)));
     }
 }

@@ -63,4 +63,14 @@ record Outage(
     Outage since(long startNanos, Periods without, Periods unclear) {
         return new Outage(startNanos, toNanos, ended, triedNanos, lull, lastErrorNanos, without, unclear);
     }
+
+    /** Returns the part of this outage before an instant, which then counts as its end. */
+    Outage until(long endNanos) {
+        return toNanos <= endNanos ? this : new Outage(fromNanos, endNanos, true, triedNanos, lull, lastErrorNanos);
+    }
+
+    /** Returns whether another fault than the one that it is counted for was in force during a part of it. */
+    boolean isShared() {
+        return excluded.overlapNanos(fromNanos, toNanos) + ambiguous.overlapNanos(fromNanos, toNanos) > 0;
+    }
 }

@@ -77,18 +77,23 @@ record OutageMeasures(ServiceCurves curves) {
         }
     }
 
-    /** Visits the part of a node's outage that follows a heal, without the time in which a fault held that node. */
+    /**
+     * Visits the parts of a node's outage that follow a heal. An outage that begins in a calm belongs to that calm's
+     * heal only until the next fault. One that a heal does not end counts from that heal on, without the time in which
+     * a fault held the node.
+     */
     private void afterHeal(Outage outage, String node, Visitor visitor) {
         FaultTimes faults = curves.faults();
+        if (faults.calms().contains(outage.fromNanos())) {
+            // A node that has served since the heal is not down merely because no request goes to it.
+            Outage inCalm = outage.since(outage.observedFromNanos(), Periods.NONE, Periods.NONE)
+                    .until(faults.calms().endOfPeriodAt(outage.fromNanos()));
+            if (inCalm.nanos() > 0)
+                visitor.visit(inCalm, faults.lastHealedBy(outage.fromNanos()).orElseThrow(), node);
+        }
         List<FaultRecord> healed = faults.healedBetween(outage.fromNanos(), outage.toNanos());
-        FaultRecord earlier = faults.inForce().contains(outage.fromNanos())
-                ? null
-                : faults.lastHealedBy(outage.fromNanos()).orElse(null);
-        if (earlier == null && healed.isEmpty()) return;
-        // A node that has served since the last heal is not down merely because no request goes to it.
-        long start = earlier == null
-                ? FaultTimes.healNanos(healed.get(0))
-                : healed.isEmpty() ? outage.observedFromNanos() : outage.fromNanos();
+        if (healed.isEmpty()) return;
+        long start = FaultTimes.healNanos(healed.getFirst());
         List<Interval> own = new ArrayList<>();
         List<Interval> others = new ArrayList<>();
         // A fault that lasts from before the heal until the node serves again does not explain the outage.
@@ -100,8 +105,11 @@ record OutageMeasures(ServiceCurves curves) {
             boolean servesUnderIt = outage.ended() && FaultTimes.healNanos(fault) >= outage.toNanos();
             (fault.target().contains(node) && !servesUnderIt ? own : others).add(FaultTimes.interval(fault));
         }
-        Outage rest = outage.since(start, Periods.of(own), Periods.of(others).within(start, outage.toNanos()));
-        if (rest.nanos() == 0) return;
-        for (FaultRecord fault : healed.isEmpty() ? List.of(earlier) : healed) visitor.visit(rest, fault, node);
+        Periods excluded = Periods.of(own);
+        Periods ambiguous = Periods.of(others);
+        for (FaultRecord fault : healed) {
+            Outage rest = outage.since(FaultTimes.healNanos(fault), excluded, ambiguous);
+            if (rest.nanos() > 0) visitor.visit(rest, fault, node);
+        }
     }
 }

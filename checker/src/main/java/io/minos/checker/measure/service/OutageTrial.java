@@ -28,7 +28,7 @@ final class OutageTrial {
 
     private long longestNanos = -1;
 
-    private record Place(String node, long fromNanos) {}
+    private record Place(String node, long toNanos) {}
 
     private record Suspect(Outage outage, String node, List<FaultRecord> faults) {}
 
@@ -87,7 +87,7 @@ final class OutageTrial {
         if (outage.ended() || longestNanos >= 0 || nanos > limitNanos) longestNanos = Math.max(longestNanos, nanos);
         if (nanos <= limitNanos && !outage.isOpen()) return;
         Suspect suspect = suspects.merge(
-                new Place(node, outage.fromNanos()),
+                new Place(node, outage.toNanos()),
                 new Suspect(outage, node, new ArrayList<>()),
                 (known, other) -> curves.certainNanos(known.outage()) >= curves.certainNanos(outage)
                         ? known
@@ -105,7 +105,7 @@ final class OutageTrial {
         if (curves.certainNanos(outage) > limitNanos) {
             ruling.anomaly(
                     words.kind(),
-                    "From " + describe(suspect, outage.observedFromNanos(), observed.nanos()) + "; " + limit + ".",
+                    "For " + describe(suspect, outage.observedFromNanos(), observed.nanos()) + "; " + limit + ".",
                     null,
                     List.of(),
                     List.of(
@@ -114,26 +114,26 @@ final class OutageTrial {
                                     ? "It was over at " + time(outage.toNanos()) + "."
                                     : "It was not over at " + time(outage.toNanos()) + ", when the clients stopped."));
         } else if (observed.nanos() > limitNanos) {
-            ruling.doubt("from " + describe(suspect, outage.observedFromNanos(), observed.nanos()) + ", and " + limit
+            ruling.doubt("for " + describe(suspect, outage.observedFromNanos(), observed.nanos()) + ", and " + limit
                     + "; but "
                     + curves.interference()
                             .causeIn(observed)
-                            .orElse(outage.ambiguous().isEmpty() ? "the load had ended" : "another fault was in force")
+                            .orElse(outage.isShared() ? "another fault was in force" : "the load had ended")
                     + " meanwhile");
         } else if (outage.nanos() > limitNanos) {
-            ruling.doubt("from " + describe(suspect, outage.fromNanos(), outage.nanos()) + ", and " + limit
+            ruling.doubt("for " + describe(suspect, outage.fromNanos(), outage.nanos()) + ", and " + limit
                     + "; but such requests were tried for only " + observed.nanos() / NANOS_PER_MILLI
                     + " ms of that time, so raise rate or concurrency");
         } else {
-            ruling.doubt("from " + describe(suspect, outage.fromNanos(), outage.nanos()) + ", and " + limit
+            ruling.doubt("for " + describe(suspect, outage.fromNanos(), outage.nanos()) + ", and " + limit
                     + "; but the clients stopped before that outage ended");
         }
     }
 
     private String describe(Suspect suspect, long fromNanos, long nanos) {
-        return time(fromNanos) + " on" + labels(suspect) + " " + (suspect.node().isEmpty() ? "" : suspect.node() + " ")
-                + words.missing() + (suspect.outage().ended() ? " for " : " for at least ") + nanos / NANOS_PER_MILLI
-                + " ms";
+        return (suspect.outage().ended() ? "" : "at least ") + nanos / NANOS_PER_MILLI + " ms from " + time(fromNanos)
+                + " on" + labels(suspect) + ", " + (suspect.node().isEmpty() ? "" : suspect.node() + " ")
+                + words.missing();
     }
 
     private String labels(Suspect suspect) {
@@ -146,7 +146,7 @@ final class OutageTrial {
                         .limit(FAULTS_NAMED_MAX)
                         .map(FaultRecord::describe)
                         .collect(Collectors.joining(", "))
-                + (faults.size() > FAULTS_NAMED_MAX ? " and more faults," : ",");
+                + (faults.size() > FAULTS_NAMED_MAX ? " and more faults" : "");
     }
 
     static String time(long nanos) {

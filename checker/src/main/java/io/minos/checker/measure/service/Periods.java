@@ -113,7 +113,8 @@ final class Periods {
         return new Periods(rest);
     }
 
-    private long nanosBefore(long nanos) {
+    /** Returns how much of this set lies before the instant. */
+    long nanosBefore(long nanos) {
         int last = lastStartingBy(nanos);
         return last < 0 ? 0 : lengthsBefore[last] + Math.min(nanos, ends[last]) - starts[last];
     }

@@ -5,6 +5,8 @@ import io.minos.checker.history.Effects;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.Operation;
 import io.minos.checker.measure.plan.ArrivalAccount;
+import io.minos.checker.rule.etcd.ApiErrors;
+import io.minos.checker.rule.etcd.AuthErrors;
 
 /**
  * A request of the load, as its user feels it: one point of a curve.
@@ -34,7 +36,9 @@ record Request(long arrivedNanos, long endNanos, Kind kind, Result result, Opera
         static Result of(Event.Type outcome, String error) {
             if (outcome == Event.Type.OK) return SUCCESS;
             if (outcome == Event.Type.INFO && error.isEmpty()) return OPEN;
-            return ServiceErrors.isCausedByRequest(error) ? REFUSAL : ERROR;
+            return ServiceErrors.isCausedByRequest(error) || ApiErrors.contains(error) || AuthErrors.contains(error)
+                    ? REFUSAL
+                    : ERROR;
         }
     }
 
@@ -64,6 +68,14 @@ record Request(long arrivedNanos, long endNanos, Kind kind, Result result, Opera
         return result == Result.ERROR;
     }
 
+    boolean isRefusal() {
+        return result == Result.REFUSAL;
+    }
+
+    Request asError() {
+        return new Request(arrivedNanos, endNanos, kind, Result.ERROR, operation);
+    }
+
     /** Returns whether Minos had no free client for the request, so that the store never saw it. */
     boolean isTurnedAway() {
         return ArrivalAccount.NO_FREE_CLIENT.equals(operation.error());
@@ -79,7 +91,7 @@ record Request(long arrivedNanos, long endNanos, Kind kind, Result result, Opera
         return ServiceErrors.isTimeout(operation);
     }
 
-    /** Returns whether the request counts in a percentile. Quick errors would make a broken store look fast. */
+    /** Returns whether the request counts in a percentile however quickly it ended. */
     boolean hasLatency() {
         return result == Result.SUCCESS || result == Result.REFUSAL || timedOut();
     }

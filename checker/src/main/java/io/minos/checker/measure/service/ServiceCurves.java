@@ -1,5 +1,6 @@
 package io.minos.checker.measure.service;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
@@ -13,23 +14,26 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * What every measure of service reads, derived from a history once.
  *
- * @param all the curve of all requests, from the start of the load to the end of the recovery
- * @param turnedAway the requests that found no free client. They are errors to their users, but they show no outage,
- *     so {@code all} leaves them out.
+ * @param all the curve of all requests, from the start of the load to the final reads
+ * @param parts the same requests by fault, and those that found no free client. Those are errors to their users, but
+ *     they show no outage, so {@code all} leaves them out.
  * @param drains the times after a load in which Minos only waited for the last responses
+ * @param clientNodes the nodes that have clients; empty if all have
  */
 record ServiceCurves(
         Curve all,
-        List<Request> turnedAway,
+        LoadParts parts,
         Periods drains,
+        Set<String> clientNodes,
         FaultTimes faults,
         Interference interference,
         Leadership leadership) {
-    private static final Set<String> LOAD_PHASES = Set.of("load", "overtime");
+    private static final Set<String> LOAD_PHASES = Set.of("load", "overtime", "resumed");
 
     static ServiceCurves of(History history) {
         return history.derived(ServiceCurves.class, ServiceCurves::derive);
@@ -61,7 +65,17 @@ record ServiceCurves(
                 .map(RecordedFault::record)
                 .toList());
         return new ServiceCurves(
-                all, turnedAway, Periods.of(drains), faults, Interference.of(history), new Leadership(history, all));
+                all,
+                new LoadParts(all, turnedAway, faults),
+                Periods.of(drains),
+                history.run()
+                        .path(AvailabilityCheck.CLIENT_NODES)
+                        .valueStream()
+                        .map(JsonNode::asText)
+                        .collect(Collectors.toSet()),
+                faults,
+                Interference.of(history),
+                new Leadership(history, all));
     }
 
     private static List<Request> requests(History history) {
@@ -69,8 +83,7 @@ record ServiceCurves(
         // Beside test commands alone, the gaps between Minos's few probes are no outages.
         if (RunHeader.hasOnlyTestCommands(history)) return requests;
         long begun = history.phaseIndex("load").orElse(0);
-        long ended =
-                Math.min(history.resumedIndex(), history.phaseIndex("final").orElse(Long.MAX_VALUE));
+        long ended = history.phaseIndex("final").orElse(Long.MAX_VALUE);
         for (Operation operation : history.operations()) {
             if (operation.index() >= begun && operation.index() < ended && operation.ofLoad()) {
                 requests.add(Request.of(operation));
@@ -85,39 +98,25 @@ record ServiceCurves(
         long since = history.phaseIndex("load").isPresent() ? Periods.NEVER : -Periods.NEVER;
         for (Event phase : history.notes(F.PHASE)) {
             phases.add(new Interval(since, phase.timeNanos()));
-            boolean isLoad = phase.value() != null
-                    && LOAD_PHASES.contains(phase.value().path("name").asText());
-            since = isLoad ? phase.timeNanos() : Periods.NEVER;
+            String name =
+                    phase.value() == null ? "" : phase.value().path("name").asText();
+            // Minos pauses before each round of the resumed load, so a round must not merge with the one before it.
+            since = LOAD_PHASES.contains(name) ? phase.timeNanos() + (name.equals("resumed") ? 1 : 0) : Periods.NEVER;
         }
         phases.add(new Interval(since, Periods.NEVER));
         return Periods.of(phases);
-    }
-
-    /** Returns the load before the first fault, which is the steady state. A run without faults has none. */
-    Periods before() {
-        return faults.isEmpty() ? Periods.NONE : all.load().within(-Periods.NEVER, faults.firstInjectionNanos());
-    }
-
-    /** Returns the load from the first fault to the last heal, or all of it in a run without faults. */
-    Periods during() {
-        return faults.isEmpty() ? all.load() : all.load().within(faults.firstInjectionNanos(), faults.lastHealNanos());
-    }
-
-    /** Returns the load from some time after the last heal on. */
-    Periods after(long settleNanos) {
-        return faults.isEmpty() ? Periods.NONE : all.load().within(faults.lastHealNanos() + settleNanos, Periods.NEVER);
     }
 
     boolean hasSuccess() {
         return all.requests().stream().anyMatch(Request::succeeded);
     }
 
-    /** Returns the nodes to which a request was sent, by name. */
+    /** Returns the nodes that have clients, and to which a request was sent, by name. */
     List<String> nodes() {
         return all.requests().stream()
                 .map(Request::node)
                 .distinct()
-                .filter(node -> !node.isEmpty())
+                .filter(node -> !node.isEmpty() && (clientNodes.isEmpty() || clientNodes.contains(node)))
                 .sorted()
                 .toList();
     }

@@ -12,10 +12,29 @@ import java.util.regex.Pattern;
  *
  * @param text the bound as a scenario writes it, such as {@code 5%}, {@code 200ms}, {@code 100/s} or {@code 2x}
  * @param value a share from 0 to 1, nanoseconds, successes a second, or a factor
- * @param relative whether the value is a factor of the same figure before the first fault
+ * @param relative whether the value is a factor of the same figure in the steady state
  */
-public record ServiceLimit(Figure figure, String text, double value, boolean relative) {
+public record ServiceLimit(Figure figure, String text, double value, boolean relative, Scope scope) {
     private static final Pattern FORM = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,6})?) ?(%|x|/s)");
+
+    /** The requests that a limit is about. A request that could change something is a write, whether or not it did. */
+    public enum Scope {
+        ALL("request", ""),
+        READS("read", "reads."),
+        WRITES("write", "writes.");
+
+        final String noun;
+        final String prefix;
+
+        Scope(String noun, String prefix) {
+            this.noun = noun;
+            this.prefix = prefix;
+        }
+
+        boolean includes(Request request) {
+            return this == ALL || request.operation().action().readOnly() == (this == READS);
+        }
+    }
 
     public enum Figure {
         ERRORS(0),
@@ -51,6 +70,19 @@ public record ServiceLimit(Figure figure, String text, double value, boolean rel
                 default -> "a duration such as 200ms, or a multiple of the latency before the faults such as 2x";
             };
         }
+    }
+
+    ServiceLimit(Figure figure, String text, double value, boolean relative) {
+        this(figure, text, value, relative, Scope.ALL);
+    }
+
+    public ServiceLimit on(Scope other) {
+        return new ServiceLimit(figure, text, value, relative, other);
+    }
+
+    /** Returns the limit's name in messages and histories, such as {@code p99} or {@code writes.errors}. */
+    public String key() {
+        return scope.prefix + figure.key();
     }
 
     /** @throws IllegalArgumentException if the text is none of the figure's {@linkplain Figure#forms forms} */

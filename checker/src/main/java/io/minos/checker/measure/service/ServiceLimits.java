@@ -8,15 +8,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * A scenario's limits on errors, latency and throughput.
  *
- * @param during the limits from the first fault to the last heal
- * @param after the limits from {@code within} after the last heal to the end of the load
+ * @param during the limits during each fault, and between two faults
+ * @param after the limits from {@code within} after each heal on
+ * @param window how much load a window has at least
  */
-public record ServiceLimits(List<ServiceLimit> during, List<ServiceLimit> after, Duration within) {
-    public static final ServiceLimits NONE = new ServiceLimits(List.of(), List.of(), Duration.ZERO);
+public record ServiceLimits(List<ServiceLimit> during, List<ServiceLimit> after, Duration within, Duration window) {
+    public static final ServiceLimits NONE =
+            new ServiceLimits(List.of(), List.of(), Duration.ZERO, Duration.ofSeconds(2));
 
     /** The field of the run event that has these limits. */
     public static final String FIELD = "serviceLimits";
@@ -24,7 +27,8 @@ public record ServiceLimits(List<ServiceLimit> during, List<ServiceLimit> after,
     private static final String DURING = "during";
     private static final String AFTER = "after";
     private static final String WITHIN = "withinMillis";
-    private static final long WITHIN_MILLIS_MAX = Duration.ofDays(365).toMillis();
+    private static final String WINDOW = "windowMillis";
+    private static final long MILLIS_MAX = Duration.ofDays(365).toMillis();
 
     public ServiceLimits {
         during = List.copyOf(during);
@@ -38,18 +42,17 @@ public record ServiceLimits(List<ServiceLimit> during, List<ServiceLimit> after,
     public void writeTo(ObjectNode run) {
         if (isEmpty()) return;
         ObjectNode limits = run.putObject(FIELD);
-        during.forEach(
-                limit -> limits.withObjectProperty(DURING).put(limit.figure().key(), limit.text()));
-        after.forEach(
-                limit -> limits.withObjectProperty(AFTER).put(limit.figure().key(), limit.text()));
+        during.forEach(limit -> limits.withObjectProperty(DURING).put(limit.key(), limit.text()));
+        after.forEach(limit -> limits.withObjectProperty(AFTER).put(limit.key(), limit.text()));
         if (!within.isZero()) limits.put(WITHIN, within.toMillis());
+        if (!window.equals(NONE.window)) limits.put(WINDOW, window.toMillis());
     }
 
     /** @param unreadable takes each limit that this version does not understand */
     static ServiceLimits read(JsonNode run, Consumer<String> unreadable) {
         JsonNode limits = run.path(FIELD);
         for (Map.Entry<String, JsonNode> part : limits.properties()) {
-            boolean isKnown = part.getKey().equals(WITHIN)
+            boolean isKnown = List.of(WITHIN, WINDOW).contains(part.getKey())
                     ? part.getValue().canConvertToLong()
                     : List.of(DURING, AFTER).contains(part.getKey())
                             && part.getValue().isObject();
@@ -58,18 +61,23 @@ public record ServiceLimits(List<ServiceLimit> during, List<ServiceLimit> after,
         return new ServiceLimits(
                 list(limits.path(DURING), unreadable),
                 list(limits.path(AFTER), unreadable),
-                Duration.ofMillis(Math.max(
-                        0, Math.min(WITHIN_MILLIS_MAX, limits.path(WITHIN).asLong()))));
+                Duration.ofMillis(Math.clamp(limits.path(WITHIN).asLong(), 0, MILLIS_MAX)),
+                Duration.ofMillis(Math.clamp(limits.path(WINDOW).asLong(NONE.window.toMillis()), 1, MILLIS_MAX)));
     }
 
     private static List<ServiceLimit> list(JsonNode limits, Consumer<String> unreadable) {
         List<ServiceLimit> read = new ArrayList<>();
         for (Map.Entry<String, JsonNode> limit : limits.properties()) {
-            int figure = Figure.keys().indexOf(limit.getKey());
+            ServiceLimit.Scope scope = Stream.of(ServiceLimit.Scope.values())
+                    .filter(one -> limit.getKey().startsWith(one.prefix))
+                    .toList()
+                    .getLast();
+            int figure = Figure.keys().indexOf(limit.getKey().substring(scope.prefix.length()));
             try {
                 if (figure < 0) throw new IllegalArgumentException(limit.getKey());
                 read.add(ServiceLimit.parse(
-                        Figure.values()[figure], limit.getValue().asText()));
+                                Figure.values()[figure], limit.getValue().asText())
+                        .on(scope));
             } catch (IllegalArgumentException e) {
                 unreadable.accept(limit.getKey() + ": " + limit.getValue());
             }

@@ -1,8 +1,9 @@
 package io.minos.checker.measure.service;
 
+import io.minos.checker.history.Event;
+import io.minos.checker.history.F;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
-import io.minos.checker.measure.service.LimitTrial.Finding;
 import io.minos.checker.measure.service.Periods.Interval;
 import io.minos.checker.measure.service.ServiceLimit.Figure;
 import io.minos.checker.verdict.Judgement.Availability;
@@ -13,6 +14,7 @@ import io.minos.checker.verdict.Measure;
 import io.minos.checker.verdict.ServiceLevels;
 import io.minos.checker.verdict.ServiceLevels.LongestOutage;
 import io.minos.checker.verdict.Verdict;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -43,15 +45,20 @@ public final class ServiceSummary {
     /** The longest outage of each measure, by the id of the fault that labels it. */
     private final Map<String, Map<Measure, Span>> byFault = new HashMap<>();
 
-    /** @param ended whether a success has ended the span */
-    public record Span(long fromNanos, long toNanos, long nanos, boolean ended) {
+    /** @param isKnown whether the span has ended, is its fault's alone, and had requests from its first second on */
+    record Span(long nanos, boolean isKnown) {
         static Span of(Outage outage) {
-            return new Span(outage.fromNanos(), outage.toNanos(), outage.nanos(), outage.ended());
+            return new Span(
+                    outage.nanos(),
+                    outage.ended()
+                            && !outage.isShared()
+                            && outage.triedNanos() - outage.fromNanos() < LISTED_NANOS_MIN);
         }
     }
 
     private record Degradation(
-            ServiceLevels.Period figures, @Nullable String excuse) {}
+            ServiceLevels.@Nullable Period figures,
+            @Nullable String excuse) {}
 
     private ServiceSummary(History history) {
         this.history = history;
@@ -95,17 +102,18 @@ public final class ServiceSummary {
     }
 
     public Availability availability() {
-        Tally before = Tally.of(curves, curves.before());
-        Degradation degraded = degraded(before);
+        LoadParts parts = curves.parts();
+        Degradation degraded = degraded();
         var levels = new ServiceLevels(
                 longest,
                 windows(curves.all().writes()),
-                figures(before),
-                curves.faults().isEmpty() ? null : figures(Tally.of(curves, curves.during())),
-                figures(Tally.of(curves, curves.after(0))),
+                parts.steady().figures(),
+                curves.faults().isEmpty() ? null : parts.during().figures(),
+                parts.after(0).figures(),
                 degraded == null ? null : degraded.figures(),
                 unrecovered(),
-                degraded == null ? null : degraded.excuse());
+                degraded == null ? null : degraded.excuse(),
+                parts.whole().figures());
         return new Availability(
                 windows(curves.all()),
                 curves.faults().all().stream().map(this::recovery).toList(),
@@ -115,12 +123,11 @@ public final class ServiceSummary {
 
     /** Returns whether the store stayed much worse after the last heal, in a run that has no limits on that time. */
     public boolean isDegradedWithoutLimit() {
-        return ServiceLimits.read(history.run(), unreadable -> {}).after().isEmpty()
-                && degraded(Tally.of(curves, curves.before())) != null;
+        return ServiceLimits.read(history.run(), unreadable -> {}).after().isEmpty() && degraded() != null;
     }
 
     /** Returns the longest outage of each measure that the fault labels. */
-    public Map<Measure, Span> outagesOf(FaultRecord fault) {
+    Map<Measure, Span> outagesOf(FaultRecord fault) {
         return byFault.getOrDefault(fault.id(), Map.of());
     }
 
@@ -135,7 +142,7 @@ public final class ServiceSummary {
     }
 
     private static @Nullable Long millis(@Nullable Span span) {
-        return span == null || !span.ended() ? null : Long.valueOf(span.nanos() / 1_000_000);
+        return span == null || !span.isKnown() ? null : Long.valueOf(span.nanos() / 1_000_000);
     }
 
     private static List<Window> windows(Curve curve) {
@@ -146,35 +153,42 @@ public final class ServiceSummary {
                 .toList();
     }
 
-    private static ServiceLevels.@Nullable Period figures(Tally tally) {
-        return tally.arrivals().isEmpty() ? null : tally.figures();
-    }
-
-    /** A drop in throughput alone is not enough, because the clients may have had less to send. */
-    private @Nullable Degradation degraded(Tally before) {
-        List<Interval> after = curves.after(0).intervals();
+    /**
+     * Looks at the planned load only, because the resumed load may meet nodes that have just started. A drop in
+     * throughput alone is not enough, because the clients may have had less to send.
+     */
+    private @Nullable Degradation degraded() {
+        Tally before = curves.parts().steady();
+        long healed = curves.faults().lastHealNanos();
+        long resumed = history.notes(F.PHASE).stream()
+                .filter(note -> note.index() >= history.resumedIndex())
+                .mapToLong(Event::timeNanos)
+                .min()
+                .orElse(Periods.NEVER);
+        List<Interval> after = curves.all().load().within(healed, resumed).intervals();
         if (after.isEmpty() || before.successes().size() < LimitTrial.REQUESTS_MIN) return null;
-        long half = (after.get(after.size() - 1).toNanos() - curves.faults().lastHealNanos()) / 2;
+        long half = (after.getLast().toNanos() - healed) / 2;
         if (half < SETTLE_NANOS_MIN) return null;
-        Tally end = Tally.of(curves, curves.after(half));
-        long median = before.latencyNanos(Figure.P50.permille);
-        List<Finding> misses = Stream.of(
-                        new LimitTrial(end, "", before, curves.interference(), SLOW_REQUESTS_MIN)
-                                .judge(new ServiceLimit(
-                                        Figure.P50,
-                                        "",
-                                        Math.max(SLOWDOWN * median, median + SLOWDOWN_NANOS_MIN),
-                                        false)),
-                        new LimitTrial(end, "", before, curves.interference())
-                                .judge(new ServiceLimit(Figure.ERRORS, "", before.errorShare() + ERROR_GROWTH, false)))
-                .filter(Finding::isMissed)
-                .toList();
-        if (misses.isEmpty()) return null;
-        boolean isCertain = misses.stream().anyMatch(miss -> miss.verdict() == Verdict.INVALID);
-        return new Degradation(end.figures(), isCertain ? null : misses.get(0).excuse());
+        Tally end = curves.parts().calm("", healed + half, resumed);
+        long median = before.latencyNanos(0.5)[0];
+        return Stream.concat(
+                        miss(
+                                Figure.P50,
+                                Math.max(SLOWDOWN * median, median + SLOWDOWN_NANOS_MIN),
+                                end,
+                                SLOW_REQUESTS_MIN),
+                        miss(Figure.ERRORS, before.errorShare() + ERROR_GROWTH, end, LimitTrial.REQUESTS_MIN))
+                .max(LimitTrial.WindowFinding.WORSE)
+                .map(worst -> new Degradation(end.figures(), worst.doubt().isEmpty() ? null : worst.doubt()))
+                .orElse(null);
     }
 
-    /** A success of a probe or of the resumed load counts here too. */
+    private Stream<LimitTrial.WindowFinding> miss(Figure figure, double bound, Tally part, int requestsMin) {
+        return new ShareTrial(new ServiceLimit(figure, "", bound, false), curves, Duration.ZERO)
+                .asOneWindow(part, requestsMin).stream().filter(finding -> finding.verdict() != Verdict.VALID);
+    }
+
+    /** A success of a probe counts here too. */
     private List<String> unrecovered() {
         if (curves.faults().isEmpty()) return List.of();
         Set<String> nodes = new TreeSet<>(curves.nodes());

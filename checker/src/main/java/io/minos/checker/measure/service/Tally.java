@@ -2,32 +2,32 @@ package io.minos.checker.measure.service;
 
 import io.minos.checker.verdict.Distribution;
 import io.minos.checker.verdict.ServiceLevels;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a curve that lies in some periods.
+ * A part of the load, such as the time of one fault.
  *
- * @param arrivals the requests that arrived in the periods and have ended, whenever that was
- * @param successes the successes that ended in the periods
+ * @param when names the part in a sentence, such as "during f1 (kill of n1)"
+ * @param arrivals the requests of the part that have ended, in the order of their arrivals
+ * @param successes the successes that ended in the periods, in that order
+ * @param nextFaultNanos when a fault began that the part does not answer for
  */
-record Tally(Periods periods, List<Request> arrivals, List<Request> successes) {
+record Tally(String when, Periods periods, List<Request> arrivals, List<Request> successes, long nextFaultNanos) {
 
-    static Tally of(ServiceCurves curves, Periods periods) {
-        List<Request> sent = curves.all().requests();
+    Tally only(ServiceLimit.Scope scope) {
         return new Tally(
+                when,
                 periods,
-                Stream.concat(sent.stream(), curves.turnedAway().stream())
-                        .filter(request ->
-                                request.result() != Request.Result.OPEN && periods.contains(request.arrivedNanos()))
-                        .toList(),
-                sent.stream()
-                        .filter(request -> request.succeeded() && periods.contains(request.endNanos()))
-                        .toList());
+                arrivals.stream().filter(scope::includes).toList(),
+                successes.stream().filter(scope::includes).toList(),
+                nextFaultNanos);
     }
 
     List<Request> errors() {
@@ -38,22 +38,26 @@ record Tally(Periods periods, List<Request> arrivals, List<Request> successes) {
         return (double) errors().size() / Math.max(1, arrivals.size());
     }
 
-    double successesPerSecond() {
-        return successes.size() * 1e9 / Math.max(1, periods.nanos());
+    double perSecond(List<Request> requests) {
+        return requests.size() * 1e9 / Math.max(1, periods.nanos());
     }
 
-    /** Returns the requests that count in a percentile. */
-    List<Request> timed() {
-        return arrivals.stream().filter(Request::hasLatency).toList();
+    /**
+     * Returns percentiles by nearest rank, which are 0 without requests. Errors count only where they raise one,
+     * because quick errors would make a broken store look fast.
+     */
+    long[] latencyNanos(double... ranks) {
+        long[] answered = sortedLatencies(Request::hasLatency);
+        long[] sent = sortedLatencies(request -> !request.isTurnedAway());
+        return Arrays.stream(ranks)
+                .mapToLong(rank -> Math.max(Distribution.rank(answered, rank), Distribution.rank(sent, rank)))
+                .toArray();
     }
 
-    /** Returns a percentile of the latencies by nearest rank, or 0 if there are none. */
-    long latencyNanos(int permille) {
-        return Distribution.rank(sortedLatencies(), permille / 1000.0);
-    }
-
-    ServiceLevels.Period figures() {
-        long[] latencies = sortedLatencies();
+    /** Returns null if the part has no requests. */
+    ServiceLevels.@Nullable Period figures() {
+        if (arrivals.isEmpty()) return null;
+        long[] latencies = latencyNanos(0.5, 0.99);
         List<Request> errors = errors();
         return new ServiceLevels.Period(
                 periods.nanos(),
@@ -62,15 +66,15 @@ record Tally(Periods periods, List<Request> arrivals, List<Request> successes) {
                 successes.size(),
                 successes(Request.Kind.READ),
                 successes(Request.Kind.WRITE),
-                Distribution.rank(latencies, 0.5),
-                Distribution.rank(latencies, 0.99),
+                latencies[0],
+                latencies[1],
                 counts(errors, Tally::errorName),
                 counts(errors, Request::node));
     }
 
-    private long[] sortedLatencies() {
+    private long[] sortedLatencies(Predicate<Request> counts) {
         return arrivals.stream()
-                .filter(Request::hasLatency)
+                .filter(counts)
                 .mapToLong(Request::latencyNanos)
                 .sorted()
                 .toArray();

@@ -20,9 +20,10 @@ import org.jspecify.annotations.Nullable;
  * @param fresh number of the next key and of the next value
  * @param valueBytes to which shorter values are padded
  */
-public record RegisterGenerator(String prefix, int operationsPerKey, List<Slot> slots, Fresh fresh, int valueBytes)
+public record RegisterGenerator(
+        String prefix, int operationsPerKey, List<Slot> slots, Fresh fresh, int valueBytes, int readPercent)
         implements OperationGenerator {
-    private static final int READ_PERCENT = 40;
+    static final int READ_PERCENT = 40;
     private static final int WRITE_PERCENT = 30;
     private static final int CAS_PERCENT = 24;
     /** How often a compare-and-set expects the current value, and a former one. The others expect a missing key. */
@@ -74,19 +75,25 @@ public record RegisterGenerator(String prefix, int operationsPerKey, List<Slot> 
     public static RegisterGenerator of(String prefix, int keys, int operationsPerKey, int valueBytes) {
         List<Slot> slots =
                 IntStream.range(0, keys).mapToObj(i -> new Slot(prefix + i)).toList();
-        return new RegisterGenerator(prefix, operationsPerKey, slots, new Fresh(keys, 0), valueBytes);
+        return new RegisterGenerator(prefix, operationsPerKey, slots, new Fresh(keys, 0), valueBytes, READ_PERCENT);
+    }
+
+    /** Returns this generator with another share of reads. The kinds of write keep their proportions. */
+    RegisterGenerator reading(int percent) {
+        return new RegisterGenerator(prefix, operationsPerKey, slots, fresh, valueBytes, percent);
     }
 
     @Override
     public Step next(RandomGenerator random, long nowNanos) {
         int index = random.nextInt(slots.size());
         Slot slot = slots.get(index);
-        int percent = random.nextInt(100);
-        if (percent < READ_PERCENT) {
+        int drawn = random.nextInt(100);
+        int percent = (drawn - readPercent) * (100 - READ_PERCENT) / (100 - readPercent);
+        if (drawn < readPercent) {
             return step(index, new Action.Read(slot.key()), fresh);
-        } else if (percent < READ_PERCENT + WRITE_PERCENT) {
+        } else if (percent < WRITE_PERCENT) {
             return step(index, new Action.Write(slot.key(), value()), fresh.afterValue());
-        } else if (percent < READ_PERCENT + WRITE_PERCENT + CAS_PERCENT) {
+        } else if (percent < WRITE_PERCENT + CAS_PERCENT) {
             String expect = slot.expectation(random.nextInt(100));
             return step(index, new Action.Cas(slot.key(), expect, value()), fresh.afterValue());
         }
@@ -119,7 +126,7 @@ public record RegisterGenerator(String prefix, int operationsPerKey, List<Slot> 
     private RegisterGenerator knowing(String key, @Nullable String value) {
         List<Slot> next = new ArrayList<>(slots);
         next.replaceAll(slot -> slot.key().equals(key) ? slot.holding(value) : slot);
-        return new RegisterGenerator(prefix, operationsPerKey, next, fresh, valueBytes);
+        return new RegisterGenerator(prefix, operationsPerKey, next, fresh, valueBytes, readPercent);
     }
 
     private String value() {
@@ -138,6 +145,7 @@ public record RegisterGenerator(String prefix, int operationsPerKey, List<Slot> 
                         : new Slot(slot.key(), slot.used() + 1, slot.known(), slot.former()));
         return new Step(
                 operation,
-                new RegisterGenerator(prefix, operationsPerKey, next, retires ? after.afterKey() : after, valueBytes));
+                new RegisterGenerator(
+                        prefix, operationsPerKey, next, retires ? after.afterKey() : after, valueBytes, readPercent));
     }
 }

@@ -25,7 +25,12 @@ public record RegisterWorkload(
         int valueBytes,
 
         @Meaning(min = 0, value = "This many further keys are never replaced, and so get requests throughout the run.")
-        int lastingKeys)
+        int lastingKeys,
+
+        @Meaning(
+                max = 99,
+                value = "This percentage of the requests are reads. The lasting keys have a mix of their own.")
+        int readPercent)
         implements ShapedWorkload {
     /** The history has each value several times over. */
     private static final int VALUE_BYTES_MAX = 16 << 10;
@@ -40,6 +45,13 @@ public record RegisterWorkload(
         if (lastingKeys < 0) {
             throw new IllegalArgumentException("lastingKeys must be 0 or more, not " + lastingKeys);
         }
+        if (readPercent < 1 || readPercent > 99) {
+            throw new IllegalArgumentException("readPercent must be 1 to 99, not " + readPercent);
+        }
+    }
+
+    public RegisterWorkload(int share, int keys, int operationsPerKey, int valueBytes, int lastingKeys) {
+        this(share, keys, operationsPerKey, valueBytes, lastingKeys, RegisterGenerator.READ_PERCENT);
     }
 
     public RegisterWorkload() {
@@ -59,7 +71,11 @@ public record RegisterWorkload(
     @Override
     public OperationGenerator generator(Predicate<String> supports) {
         return LastingKeysGenerator.around(
-                RegisterGenerator.of(prefix(), keys, operationsPerKey, valueBytes), prefix(), lastingKeys, valueBytes);
+                RegisterGenerator.of(prefix(), keys, operationsPerKey, valueBytes)
+                        .reading(readPercent),
+                prefix(),
+                lastingKeys,
+                valueBytes);
     }
 
     @Override
@@ -94,11 +110,12 @@ public record RegisterWorkload(
 
     @Override
     public WorkloadDefinition smaller() {
-        return new RegisterWorkload(share, Math.max(1, keys / 2), operationsPerKey, valueBytes, lastingKeys / 2);
+        return new RegisterWorkload(
+                share, Math.max(1, keys / 2), operationsPerKey, valueBytes, lastingKeys / 2, readPercent);
     }
 
     @Override
     public List<String> omittedAtDefault() {
-        return List.of("lastingKeys");
+        return List.of("lastingKeys", "readPercent");
     }
 }

@@ -24,7 +24,9 @@ logs:
     - {kind: race, message: '^WARNING: ThreadSanitizer: '}
     - {kind: fatal, message: '^\S+:\d+:\d+: runtime error: '}
     # In an SQL database's log, or quoted by its client, FATAL ends only one session.
-    - {kind: fatal, message: '(?<!PSQLException: )\bFATAL\b(?!:  |.*\(SQLSTATE )'}
+    # An entry of a harmless level only quotes the word.
+    - kind: fatal
+      message: '^(?!\s*\{.*"(?:level|severity)": ?"(?i:trace|debug|info|warn))(?!(?>.*?\b(?:TRACE|DEBUG|INFO|level=(?:trace|debug|info))\b).*FATAL).*(?<!PSQLException: )\bFATAL\b(?!:  |.*\(SQLSTATE )'
   crashReport: ['^panic: |^fatal error: |^Exception in thread|^Traceback |"level":"(?:panic|fatal)"| C \| |\bFATAL\b']
   noSpace: ['(?i)no.space|ENOSPC|space exceeded|disk (is )?full|quota exceeded']
   snapshotSaved: ['saved (a )?snapshot']

@@ -45,4 +45,20 @@ class TestCommandsCheckTest {
 
         assertThat(result.verdict()).as(result.reason()).isEqualTo(verdict);
     }
+
+    @ParameterizedTest
+    @CsvSource({"anytime_a, VALID", "serial_driver_a, UNKNOWN"})
+    void a_probe_whose_exit_status_decides_needs_no_response_from_the_store(String command, Verdict verdict) {
+        byte[] history = HISTORY.formatted("command-traffic", true, false, "always")
+                .replace("serial_driver_a", command)
+                .replace("\"testCommands\"", "\"nonzeroExit\":\"invalid\",\"testCommands\"")
+                .getBytes(StandardCharsets.UTF_8);
+
+        assertThat(new TestCommandsCheck()
+                        .check(
+                                HistoryReader.read(Path.of("history.jsonl"), new ByteArrayInputStream(history)),
+                                Budget.unlimited())
+                        .verdict())
+                .isEqualTo(verdict);
+    }
 }

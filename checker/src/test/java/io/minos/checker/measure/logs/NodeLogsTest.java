@@ -338,4 +338,18 @@ class NodeLogsTest {
                 events.size(), seconds * 1_000_000_000, Event.RUNNER, null, Event.Type.INFO, f, value, null, null));
         return value;
     }
+
+    @Test
+    void an_entry_of_a_harmless_level_may_quote_a_fatal_error() {
+        for (String line : List.of(
+                "{\"level\":\"info\",\"msg\":\"peer said FATAL x\"}",
+                "{\"msg\":\"peer said FATAL x\", \"level\": \"INFO\"}",
+                "INFO peer said FATAL x",
+                "level=info msg=FATAL")) {
+            assertThat(verdict("20 partition n1, 30 healed", line)).as(line).isEqualTo(Verdict.VALID);
+        }
+        for (String line : List.of("{\"level\":\"FATAL\",\"msg\":\"no INFO file\"}", "FATAL unknown level=info")) {
+            assertThat(verdict("20 partition n1, 30 healed", line)).as(line).isEqualTo(Verdict.INVALID);
+        }
+    }
 }

@@ -41,7 +41,7 @@ class RepeatedLinesTest {
         assertThat(reason(eachSecond(0, 90, "ERROR no metrics sink")
                         + eachSecond(11, 79, "INFO request")
                         + eachSecond(12, 52, "WARN gap before entry")))
-                .endsWith("n2 kept logging this line, 52 times from 12.0 s on:"
+                .endsWith("n2 kept logging lines like this, 52 times from 12.0 s on:"
                         + " 2026-01-01T10:00:12Z WARN gap before entry 12.");
     }
 
@@ -58,7 +58,7 @@ class RepeatedLinesTest {
     @Test
     void an_error_that_outlasts_the_recovery_is_noted_in_a_run_that_passes() {
         assertThat(lastingErrors(eachSecond(11, 9, "ERROR conflict at entry") + eachSecond(0, 20, "INFO tick")))
-                .hasToString("[After the last heal, n2 kept logging this line, 8 times from 12.0 s on:"
+                .hasToString("[After the last heal, n2 kept logging lines like this, 8 times from 12.0 s on:"
                         + " 2026-01-01T10:00:12Z ERROR conflict at entry 12.]");
     }
 
@@ -78,5 +78,16 @@ class RepeatedLinesTest {
                         + eachSecond(40, 2, "ERROR rare")
                         + eachSecond(95, 9, "ERROR shutting down")))
                 .doesNotContain("kept logging");
+    }
+
+    @Test
+    void lines_of_level_info_and_long_lines_that_differ_at_their_ends_are_not_noted() {
+        String start = "ERROR " + "x".repeat(400);
+
+        assertThat(lastingErrors(eachSecond(12, 8, "{\"level\":\"info\",\"msg\":\"stream closed\",\"error\":\"EOF\"}")
+                        + eachSecond(12, 1, start + " disk")
+                        + eachSecond(14, 1, start + " peer")
+                        + eachSecond(16, 1, start + " lease")))
+                .isEqualTo(List.of());
     }
 }

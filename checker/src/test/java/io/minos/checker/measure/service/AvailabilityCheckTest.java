@@ -30,6 +30,8 @@ class AvailabilityCheckTest {
             without-success; limits withoutSuccess=1000 | (0 w x 1 | +1000 | 0) | 0 w x 2
             valid;           limits withoutSuccess=1000 | 0 w x 1 | (1 w x 2 | +2000 | nodes n1
             unknown;         limits withoutSuccess=1000 | 0! w x 1 | 0? w x 2
+            without-success; limits withoutSuccess=1000 | phase load | 0 w x 1 | phase recovery | 0 w p/n1 1 | phase resumed | 0! w x 2 | +1000 | 0! w x 3 | 0 w x 4
+            valid;           limits withoutSuccess=1000 | phase load | 0 w x 1 | phase resumed | 0 w x 2 | +2000 | phase resumed | 0 w x 3
             unknown;         limits withoutSuccess=1000
             unknown;         limits weather=1000 | 0 w x 1
             unknown;         nodes n1 | 0 w x 1
@@ -141,7 +143,7 @@ class AvailabilityCheckTest {
                         Budget.unlimited());
         assertThat(result.reason())
                 .isEqualTo(
-                        "From 0.006 s on, under f1 (kill of n1), there was no new leader for 1501 ms; the limit newLeader is 500 ms.");
+                        "For 1501 ms from 0.006 s on, under f1 (kill of n1), there was no new leader; the limit newLeader is 500 ms.");
         assertThat(result.anomalies())
                 .singleElement()
                 .satisfies(anomaly ->

@@ -18,12 +18,13 @@ import java.util.stream.LongStream;
 /** Measures a history tick by tick, from the definitions in the manual. It shares no code with the curves. */
 final class BruteForceService {
     /** An outage as a measure counts it, with the fault that labels it, which may be null. */
-    record Counted(Fault fault, long ticks, long certainTicks, boolean ended, boolean open, boolean tried) {}
+    record Counted(
+            Fault fault, long ticks, long certainTicks, boolean ended, boolean open, boolean tried, boolean shared) {}
 
     /** The time between two successes of some calls. */
     private record Gap(List<Call> calls, long from, long to, boolean ended) {
         boolean failsAfter(long tick) {
-            return has(call -> !call.ok() && call.to() > tick && call.to() <= to);
+            return has(call -> !call.ok() && !call.isRefused() && call.to() > tick && call.to() <= to);
         }
 
         boolean isTriedBy(long tick) {
@@ -31,7 +32,8 @@ final class BruteForceService {
         }
 
         boolean isObserved(long tick) {
-            return isTriedBy(tick) && (failsAfter(tick) || has(call -> call.from() <= tick && tick < call.to()));
+            return isTriedBy(tick)
+                    && has(call -> tick < call.to() && (call.from() <= tick || (!call.ok() && call.to() <= to)));
         }
 
         private boolean has(Predicate<Call> condition) {
@@ -49,16 +51,29 @@ final class BruteForceService {
     private final long phaseEnd;
 
     private final long loadEnd;
+    /** The first arrival of the resumed load, and the tick after its last; both after the end if there is none. */
+    private final long resumed;
+
+    private final long resumedEnd;
+
     private final BitSet stalled = new BitSet();
     private final BitSet underFault = new BitSet();
 
     BruteForceService(LoadHistory input) {
         this.input = input;
-        start = input.calls.stream().mapToLong(Call::from).min().orElseThrow();
+        start = input.calls.stream().mapToLong(Call::arrived).min().orElseThrow();
         end = input.calls.stream().mapToLong(Call::to).max().orElseThrow();
-        phaseEnd = notes(F.PHASE).stream().mapToLong(Note::tick).max().orElseThrow();
+        phaseEnd = notes(F.PHASE).get(1).tick();
+        long resumedPhase = notes(F.PHASE).size() > 2 ? notes(F.PHASE).get(2).tick() : end;
+        long[] late = input.calls.stream()
+                .mapToLong(Call::arrived)
+                .filter(tick -> tick > resumedPhase)
+                .sorted()
+                .toArray();
+        resumed = late.length == 0 ? end + 1 : late[0];
+        resumedEnd = late.length == 0 ? end + 1 : late[late.length - 1] + 1;
         loadEnd = input.calls.stream()
-                        .mapToLong(Call::from)
+                        .mapToLong(Call::arrived)
                         .filter(tick -> tick < phaseEnd)
                         .max()
                         .orElseThrow()
@@ -94,8 +109,8 @@ final class BruteForceService {
         return outages;
     }
 
-    boolean isInLoad(long tick) {
-        return start <= tick && tick < loadEnd;
+    private boolean isInLoad(long tick) {
+        return (start <= tick && tick < loadEnd) || (resumed <= tick && tick < resumedEnd);
     }
 
     private List<Gap> gaps(Predicate<Call> kind) {
@@ -114,21 +129,26 @@ final class BruteForceService {
     }
 
     /**
-     * The time from the end of the load to the first probe belongs to no outage, unless the load had tried in vain.
-     * Neither does the time after a probe has succeeded.
+     * The time from the end of a load to the first probe belongs to no outage, unless the load had tried in vain.
+     * Neither does the time after a probe has succeeded, until the load is resumed.
      */
     private void addGap(Gap gap, List<Gap> gaps) {
-        if (gap.from() < loadEnd && gap.isTriedBy(loadEnd - 1)) {
+        long stop = gap.from();
+        while (isInLoad(stop)) stop++;
+        if (stop > gap.from() && gap.isTriedBy(stop - 1)) {
             gaps.add(gap);
             return;
         }
-        if (gap.from() < loadEnd) gaps.add(new Gap(List.of(), gap.from(), loadEnd, false));
-        if (gap.has(call -> call.ok() && call.from() >= loadEnd && call.to() <= gap.from())) return;
-        gap.calls().stream()
-                .mapToLong(Call::from)
-                .filter(tick -> tick >= Math.max(gap.from(), loadEnd) && tick < gap.to())
+        if (stop > gap.from()) gaps.add(new Gap(List.of(), gap.from(), stop, false));
+        boolean isProbed = gap.has(call -> call.ok() && !isInLoad(call.arrived()) && call.to() <= gap.from());
+        LongStream.concat(
+                        gap.calls().stream()
+                                .mapToLong(Call::arrived)
+                                .filter(tick -> !isProbed && !isInLoad(tick) && tick >= gap.from()),
+                        LongStream.of(resumed).filter(tick -> tick > gap.from()))
+                .filter(tick -> tick < gap.to())
                 .min()
-                .ifPresent(probe -> gaps.add(new Gap(gap.calls(), probe, gap.to(), gap.ended())));
+                .ifPresent(next -> gaps.add(new Gap(gap.calls(), next, gap.to(), gap.ended())));
     }
 
     private Counted whole(Gap gap, Fault fault) {
@@ -146,7 +166,8 @@ final class BruteForceService {
                         .count(),
                 gap.ended(),
                 !gap.ended() && gap.failsAfter(from),
-                gap.isTriedBy(gap.to() - 1));
+                gap.isTriedBy(gap.to() - 1),
+                false);
     }
 
     private boolean isUndisturbed(long tick) {
@@ -179,35 +200,52 @@ final class BruteForceService {
 
     private void afterHeal(Gap gap, String node, Fault fault, boolean needsError, List<Counted> outages) {
         if (gap.to() <= fault.to() || (needsError && !gap.failsAfter(gap.from()))) return;
-        List<Long> heals = input.faults.stream()
-                .map(Fault::to)
-                .filter(tick -> gap.from() < tick && tick < gap.to())
-                .sorted()
-                .toList();
-        long lastHeal = input.faults.stream()
+        if (gap.from() >= fault.to()) {
+            inCalm(gap, fault, needsError, outages);
+            return;
+        }
+        long firstHeal = input.faults.stream()
                 .mapToLong(Fault::to)
-                .filter(tick -> tick <= gap.from())
-                .max()
-                .orElse(-1);
-        boolean beginsInCalm = lastHeal >= 0 && !isUnderFault(gap.from());
-        if (!(heals.isEmpty() ? beginsInCalm && fault.to() == lastHeal : heals.contains(fault.to()))) return;
-        long from = !beginsInCalm
-                ? heals.get(0)
-                : !heals.isEmpty()
-                        ? gap.from()
-                        : LongStream.range(gap.from(), gap.to())
-                                .filter(gap::isTriedBy)
-                                .findFirst()
-                                .orElse(gap.to());
+                .filter(tick -> tick > gap.from())
+                .min()
+                .orElseThrow();
         Predicate<Fault> isServedUnder = other -> gap.ended() && other.to() >= gap.to();
         LongPredicate counts = tick -> input.faults.stream()
                 .filter(isServedUnder.negate())
                 .noneMatch(other -> other.nodes().contains(node) && other.holds(tick));
-        LongPredicate isShown = tick -> gap.isObserved(tick)
-                && input.faults.stream()
-                        .noneMatch(other -> other.holds(tick) && !(isServedUnder.test(other) && other.from() < from));
-        Counted outage = counted(gap, fault, from, counts, isShown);
-        if (outage.ticks() > 0 && (!needsError || gap.failsAfter(from))) outages.add(outage);
+        LongPredicate isShared = tick -> input.faults.stream()
+                .anyMatch(other -> other.holds(tick) && !(isServedUnder.test(other) && other.from() < firstHeal));
+        Counted outage = counted(gap, fault, fault.to(), counts, tick -> gap.isObserved(tick) && !isShared.test(tick));
+        if (outage.ticks() > 0 && (!needsError || gap.failsAfter(fault.to()))) {
+            outages.add(new Counted(
+                    fault,
+                    outage.ticks(),
+                    outage.certainTicks(),
+                    outage.ended(),
+                    outage.open(),
+                    outage.tried(),
+                    LongStream.range(fault.to(), gap.to()).anyMatch(isShared)));
+        }
+    }
+
+    /** The node has served since the heal, so its outage counts from its first request until the next fault. */
+    private void inCalm(Gap gap, Fault fault, boolean needsError, List<Counted> outages) {
+        if (LongStream.rangeClosed(fault.to(), gap.from()).anyMatch(this::isUnderFault)) return;
+        long from = LongStream.range(gap.from(), gap.to())
+                .filter(gap::isTriedBy)
+                .findFirst()
+                .orElse(gap.to());
+        long to = LongStream.range(gap.from(), gap.to())
+                .filter(this::isUnderFault)
+                .findFirst()
+                .orElse(gap.to());
+        Counted outage = counted(gap, fault, from, tick -> tick < to, gap::isObserved);
+        if (outage.ticks() > 0 && (!needsError || gap.failsAfter(from))) {
+            outages.add(
+                    to == gap.to()
+                            ? outage
+                            : new Counted(fault, outage.ticks(), outage.certainTicks(), true, false, true, false));
+        }
     }
 
     private void leaderless(Fault fault, List<Counted> outages) {
@@ -241,8 +279,10 @@ final class BruteForceService {
                         .filter(this::isUndisturbed)
                         .count(),
                 next.isPresent(),
-                next.isEmpty() && input.calls.stream().anyMatch(call -> !call.ok() && call.to() > from),
-                unserved.isTriedBy(to - 1)));
+                next.isEmpty()
+                        && input.calls.stream().anyMatch(call -> !call.ok() && !call.isRefused() && call.to() > from),
+                unserved.isTriedBy(to - 1),
+                false));
     }
 
     private List<Note> notes(String f) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
+import io.minos.checker.history.Value;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -13,8 +14,19 @@ import java.util.List;
 final class LoadHistory {
     static final long UNHEALED = Long.MAX_VALUE;
 
-    /** @param error null for a success */
-    record Call(String node, boolean write, long from, long to, String error, long term) {
+    /**
+     * @param error null for a success
+     * @param arrived when its user began to wait
+     */
+    record Call(String node, boolean write, long from, long to, String error, long term, long arrived, int attempt) {
+        Call(String node, boolean write, long from, long to, String error, long term) {
+            this(node, write, from, to, error, term, from, 1);
+        }
+
+        boolean isRefused() {
+            return "conflict".equals(error);
+        }
+
         boolean ok() {
             return error == null;
         }
@@ -86,7 +98,10 @@ final class LoadHistory {
                     each.f(),
                     each.said(),
                     each.error(),
-                    each.facts()));
+                    each.facts(),
+                    null,
+                    each.arrivedNanos(),
+                    each.attempt()));
         }
         return History.of(indexed);
     }
@@ -96,8 +111,19 @@ final class LoadHistory {
         ObjectNode value = call.write()
                 ? object().put("key", "x").put("value", process)
                 : object().put("key", "x").putNull("kv");
-        events.add(
-                new Event(0, call.from() * tickNanos, process, call.node(), Event.Type.INVOKE, f, value, null, null));
+        events.add(new Event(
+                0,
+                call.from() * tickNanos,
+                process,
+                call.node(),
+                Event.Type.INVOKE,
+                f,
+                new Value.Json(value),
+                null,
+                null,
+                null,
+                call.arrived() * tickNanos,
+                call.attempt() > 1 ? call.attempt() : null));
         events.add(new Event(
                 0,
                 call.to() * tickNanos,

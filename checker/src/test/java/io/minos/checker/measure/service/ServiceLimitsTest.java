@@ -47,7 +47,7 @@ class ServiceLimitsTest {
     }
 
     private static CheckResult judge(LoadHistory input, String limit) {
-        String[] words = limit.split("[.=]", 3);
+        String[] words = limit.replaceFirst("\\.", "=").split("=");
         input.run
                 .withObjectProperty(ServiceLimits.FIELD)
                 .withObjectProperty(words[0])
@@ -64,17 +64,17 @@ class ServiceLimitsTest {
 
     @ParameterizedTest(name = "{0}: {1} with {2}, then {3}")
     @CsvSource(textBlock = """
-            VALID,                  during.errors=10%,      10 5 10,  10 5 0,   10% of 400 requests failed during the faults
+            VALID,                  during.errors=10%,      10 5 10,  10 5 0,   20 of 200 requests (10%) failed in the worst window
             errors,                 during.errors=9%,       10 5 10,  10 5 0,   and the limit errors is 9%
-            VALID,                  after.errors=0%,        10 5 10,  10 5 0,   0% of 400 requests failed after the last heal
-            lasting-errors,         after.errors=1%,        10 5 0,   10 5 10,  10% of 400 requests
+            VALID,                  after.errors=0%,        10 5 10,  10 5 0,   after the heal of f1 (pause of n1)
+            lasting-errors,         after.errors=1%,        10 5 0,   10 5 10,  40 of 400 requests
             errors,                 during.errors=2x,       10 5 10,  10 5 0,   0% (2x of the steady state)
-            VALID,                  during.p99=50ms,        10 50 0,  10 5 0,   the p99 of latency was 50 ms
-            high-latency,           during.p99=49ms,        10 50 0,  10 5 0,   the limit is 49 ms
+            VALID,                  during.p99=50ms,        10 50 0,  10 5 0,   0 of 400 requests (0%) waited too long
+            high-latency,           during.p99=49ms,        10 50 0,  10 5 0,   the limit p99 is 49 ms
             VALID,                  after.p50=2x,           10 50 0,  10 10 0,  10 ms (2x of the steady state)
-            lasting-high-latency,   after.p50=2x,           10 5 0,   10 11 0,  was 11 ms after the last heal
-            VALID,                  during.throughput=45/s, 20 5 0,   10 5 0,   served 50 requests a second
-            low-throughput,         during.throughput=80/s, 20 5 0,   10 5 0,   served 50 requests a second
+            lasting-high-latency,   after.p50=2x,           10 5 0,   10 11 0,  200 of 200 requests (100%) waited too long
+            VALID,                  during.throughput=45/s, 20 5 0,   10 5 0,   50 requests a second succeeded
+            low-throughput,         during.throughput=80/s, 20 5 0,   10 5 0,   50 requests a second succeeded
             UNKNOWN,                during.throughput=55/s, 20 5 0,   10 5 0,   chance can explain
             VALID,                  after.throughput=90%,   20 5 0,   10 5 0,   (90% of the steady state)
             lasting-low-throughput, after.throughput=90%,   10 5 0,   100 90 0, (90% of the steady state)
@@ -98,9 +98,9 @@ class ServiceLimitsTest {
             UNKNOWN,        during.throughput=80/s, 50 5 0,   stall,           Minos itself was starved
             UNKNOWN,        during.p99=100ms,       10 200 0, processors-busy, processors were saturated
             UNKNOWN,        during.throughput=80/s, 50 5 0,   processors-busy, processors were saturated
-            high-latency,   during.p99=100ms,       10 900 0, processors-busy, was 900 ms
-            errors,         during.errors=5%,       10 5 2,   processors-busy, 50% of 400 requests
-            VALID,          during.p99=100ms,       10 50 0,  stall,           was 50 ms
+            high-latency,   during.p99=100ms,       10 900 0, processors-busy, 400 of 400
+            errors,         during.errors=5%,       10 5 2,   processors-busy, 100 of 200 requests
+            VALID,          during.p99=100ms,       10 50 0,  stall,           0 of 400
             """)
     void starvation_explains_a_miss_and_never_makes_it_a_pass(
             String expected, String limit, String during, String note, String says) {
@@ -279,6 +279,107 @@ class ServiceLimitsTest {
         assertThat(live.successes())
                 .isEqualTo(1100)
                 .isEqualTo(requests.stream().filter(Request::succeeded).count());
+    }
+
+    @Test
+    void a_calm_between_two_faults_does_not_dilute_their_errors() {
+        var input = new LoadHistory().fault(3000, 5000, "n1").fault(44_000, 46_000, "n1");
+        load(input, 1, 3000, 125, 5, 0);
+        load(input, 3001, 5000, 125, 5, 1);
+        load(input, 5001, 44_000, 125, 5, 0);
+        load(input, 44_001, 46_000, 125, 5, 1);
+
+        assertThat(judge(input, "during.errors=10%").reason())
+                .isEqualTo(
+                        "16 of 16 requests (100%) failed in the worst window, from 3.001 s on, during f1 (pause of n1), and the limit errors is 10%.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2000, errors", "10000, VALID"})
+    void a_longer_window_allows_a_short_outage(long windowMillis, String expected) {
+        var input = new LoadHistory().fault(4000, 24_000, "n1");
+        load(input, 1, 4000, 10, 5, 0);
+        load(input, 4001, 4900, 10, 5, 1);
+        load(input, 4901, 24_000, 10, 5, 0);
+        input.run.withObjectProperty(ServiceLimits.FIELD).put("windowMillis", windowMillis);
+
+        assertThat(outcome(judge(input, "during.errors=10%"))).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, lasting-errors", "0, VALID"})
+    void every_heal_is_judged(int failing, String expected) {
+        LoadHistory input = run("10 5 0", "10 5 " + failing).fault(12_000, 13_000, "n2");
+        load(input, 12_001, 60_000, 10, 5, 0);
+
+        assertThat(outcome(judge(input, "after.errors=1%"))).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1500, high-latency", "300, VALID"})
+    void a_long_wait_counts_although_it_ends_in_an_error(long wait, String expected) {
+        LoadHistory input = run("10 5 0", "10 5 0");
+        for (long tick = 4002; tick < 8000; tick += 25)
+            input.calls.add(new Call("n3", true, tick, tick + wait, "crash", 1));
+
+        assertThat(outcome(judge(input, "during.p90=400ms"))).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4000, errors", "0, VALID"})
+    void refusals_are_errors_where_they_exceed_their_share_before_the_faults(long from, String expected) {
+        LoadHistory input = run("10 5 0", "10 5 0");
+        for (long tick = from + 2; tick < 8000; tick += 20)
+            input.calls.add(new Call("n2", true, tick, tick + 5, "conflict", 1));
+
+        assertThat(outcome(judge(input, "during.errors=1%"))).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, high-latency", "8, VALID"})
+    void a_cold_start_is_not_the_steady_state(long latency, String expected) {
+        LoadHistory input = run("10 " + latency + " 0", "10 5 0");
+        load(input, 2, 800, 20, 200, 0);
+
+        assertThat(outcome(judge(input, "during.p99=2x"))).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"writes, errors", "reads, VALID"})
+    void a_limit_can_count_one_kind_of_request(String kind, String expected) {
+        LoadHistory input = run("10 5 2", "10 5 0");
+        for (long tick = 2; tick < 12_000; tick += 10) input.calls.add(new Call("n2", false, tick, tick + 5, null, 1));
+
+        assertThat(outcome(judge(input, "during." + kind + ".errors=5%"))).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1, errors=1%, lasting-errors",
+        "1, throughput=80%, lasting-low-throughput",
+        "0, errors=1%, VALID",
+        "0, throughput=80%, VALID"
+    })
+    void the_resumed_load_counts_and_its_pauses_do_not(int failing, String limit, String expected) {
+        LoadHistory input = run("10 5 0", "10 5 0")
+                .note(12_010, F.PHASE, LoadHistory.object().put("name", "recovery"));
+        for (long round : List.of(15_000L, 19_000L)) {
+            input.note(round, F.PHASE, LoadHistory.object().put("name", "resumed"));
+            load(input, round + 1, round + 2000, 10, 5, failing);
+        }
+
+        assertThat(outcome(judge(input, "after." + limit))).isEqualTo(expected);
+    }
+
+    @Test
+    void a_heal_is_not_charged_with_the_outage_of_the_next_fault() {
+        var input = new LoadHistory().fault(1000, 2000, "n1").fault(2500, 3500, "n3");
+        load(input, 1, 2500, 10, 5, 0);
+        load(input, 2501, 3500, 10, 5, 1);
+        load(input, 3501, 5000, 10, 5, 0);
+
+        assertThat(ServiceSummary.of(input.history(MILLI)).availability().recoveries())
+                .allSatisfy(recovery -> assertThat(recovery.afterHealMillis()).isLessThan(40));
     }
 
     private static Judgement withHypothesis(LoadHistory input) {

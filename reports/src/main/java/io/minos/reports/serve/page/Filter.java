@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  *
  * @param store a target, or one version of it
  * @param from the first day, in UTC, such as 2026-01-31; {@code to} is the last
- * @param words in a run's path, scenario, store, seed, findings or fingerprints, as one text
+ * @param words in a run's path, headline, scenario, store, seed, findings or fingerprints, as one text
  * @param page of the list, from 1
  */
 public record Filter(String verdict, String scenario, String store, String from, String to, String words, int page) {
@@ -94,6 +94,7 @@ public record Filter(String verdict, String scenario, String store, String from,
         return String.join(
                 "\n",
                 run.path(),
+                run.sentence(),
                 run.subject().kind(),
                 run.subject().store() + "@" + run.sha256(),
                 "seed " + run.subject().seed(),

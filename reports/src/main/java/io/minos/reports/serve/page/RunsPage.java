@@ -47,6 +47,7 @@ public record RunsPage(Contents contents, Filter filter, String served) {
         Frame.title(page, "Runs", "");
         Frame.main(page);
         underWay(page);
+        reports(page);
         List<JudgedRun> wanted =
                 contents.runs().stream().filter(filter::accepts).toList();
         if (contents.runs().isEmpty()) {
@@ -68,7 +69,6 @@ public record RunsPage(Contents contents, Filter filter, String served) {
             }
         }
         others(page);
-        reports(page);
         page.close();
     }
 
@@ -149,9 +149,9 @@ public record RunsPage(Contents contents, Filter filter, String served) {
         page.close().leaf("td", Times.minute(run.began()), "class", "began");
         page.leaf(
                 "td",
-                run.subject().loadMillis() == 0
+                Double.isNaN(run.figures().loadNanos())
                         ? ""
-                        : Units.millis(run.subject().loadMillis()),
+                        : Units.duration((long) run.figures().loadNanos()),
                 "class",
                 "number load");
         page.leaf("td", Units.count(run.operations()), "class", "number operations")
@@ -229,13 +229,16 @@ public record RunsPage(Contents contents, Filter filter, String served) {
     }
 
     private void reports(Markup page) {
-        page.section(
-                "Reports of many runs",
-                () -> page.list(
-                        "reports",
-                        contents.reports().stream()
-                                .map(report -> report.replaceFirst("(^|/)campaign\\.json$", "$1" + Reports.SUMMARY))
-                                .map(file -> Markup.link(file, Links.file("", file)))
-                                .toList()));
+        page.foldIf(
+                contents.reports().size() > FINDINGS_OPEN_MAX,
+                Units.count(contents.reports().size(), "report") + " of many runs",
+                () -> {
+                    Table table = page.table("", "Verdict", "Hunt, campaign, gate or comparison", "");
+                    contents.reports()
+                            .forEach(report -> table.row(
+                                    report.verdict().map(VerdictMark::badge).orElseGet(Markup::new),
+                                    Markup.link(report.page(), Links.file("", report.page())),
+                                    report.sentence()));
+                });
     }
 }

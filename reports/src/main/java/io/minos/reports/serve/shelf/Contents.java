@@ -7,9 +7,9 @@ import java.util.List;
  *
  * @param runs that were judged, the newest first
  * @param others what is no run, or none that can be read
- * @param reports of many runs: the pages of the gate and of comparisons, and summaries of campaigns
+ * @param reports of hunts, campaigns, gates and comparisons
  */
-public record Contents(List<JudgedRun> runs, List<UnderWay> underWay, List<NoRun> others, List<String> reports) {
+public record Contents(List<JudgedRun> runs, List<UnderWay> underWay, List<NoRun> others, List<ManyRuns> reports) {
     public Contents {
         runs = List.copyOf(runs);
         underWay = List.copyOf(underWay);

@@ -52,7 +52,7 @@ public record JudgedRun(
                 Violation.of(run.judgement()).stream()
                         .map(violation -> violation.fingerprint().toString())
                         .toList(),
-                Figures.of(run.judgement(), subject.loadMillis()),
+                Figures.of(run.judgement()),
                 run.identity(),
                 new Triage(Baseline.NONE, triage.fresh(), triage.known(), List.of()),
                 Candidate.abbreviated(run.fact(Provenance.SHA256)));

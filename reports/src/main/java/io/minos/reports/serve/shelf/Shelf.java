@@ -48,7 +48,6 @@ public final class Shelf {
 
     private static final String LOG = "minos.log";
     private static final String HUNT = "hunt.html";
-    private static final Set<String> REPORTS = Set.of("gate.html", "compare.html", "campaign.json", HUNT);
 
     /** What a file is known by as long as nobody writes it. */
     private record Stamp(
@@ -196,7 +195,7 @@ public final class Shelf {
     private final class Search {
         private final List<Path> runs = new ArrayList<>();
         private final List<NoRun> others = new ArrayList<>();
-        private final List<String> reports = new ArrayList<>();
+        private final List<ManyRuns> reports = new ArrayList<>();
 
         /** Whether anything is there. Of directories with nothing in them the topmost is named, by whoever has something else. */
         private boolean below(Path directory, int depth) {
@@ -224,8 +223,8 @@ public final class Shelf {
                     if (!found && !Files.exists(directory.resolve(HUNT))) {
                         barren.add(entry);
                     }
-                } else if (REPORTS.contains(entry.getFileName().toString())) {
-                    any = reports.add(name(entry));
+                } else if (ManyRuns.PAGES.get(entry.getFileName().toString()) instanceof String page) {
+                    any = reports.add(ManyRuns.read(entry, name(entry.resolveSibling(page))));
                 }
             }
             if (any) {

@@ -1,5 +1,6 @@
 package io.minos.scenarios.run;
 
+import io.minos.checker.check.facts.ServiceErrors;
 import io.minos.checker.history.Recorder;
 import io.minos.client.Outcome;
 import io.minos.client.operation.Answer;
@@ -38,6 +39,10 @@ final class ClientProcess implements AutoCloseable {
     private int turn;
     private boolean indeterminate;
     private volatile boolean disconnected;
+    private @Nullable KnownLeader leader;
+    /** The nodes that it is connected to, which are its own unless it follows a leader. */
+    private List<String> current;
+    private boolean failed;
 
     /**
      * @param nodes one, or those it goes to in turn
@@ -46,6 +51,7 @@ final class ClientProcess implements AutoCloseable {
      */
     ClientProcess(List<String> nodes, Recorder recorder, ProcessIds ids, Function<String, Store> connect, Consumer<Completion> done) {
         this.nodes = List.copyOf(nodes);
+        this.current = this.nodes;
         this.recorder = recorder;
         this.ids = ids;
         this.connect = connect;
@@ -57,7 +63,7 @@ final class ClientProcess implements AutoCloseable {
     }
 
     private List<RecordedStore> connected() {
-        List<RecordedStore> clients = nodes.stream().map(node -> new RecordedStore(recorder, connect.apply(node), node)).toList();
+        List<RecordedStore> clients = current.stream().map(node -> new RecordedStore(recorder, connect.apply(node), node)).toList();
         clients.forEach(RecordedStore::keepSession);
         return clients;
     }
@@ -65,6 +71,11 @@ final class ClientProcess implements AutoCloseable {
     /** Returns the node of a client that has only one. */
     String node() {
         return nodes.get(0);
+    }
+
+    /** Makes a client of one node leave it for the leader, once that is known. */
+    void follow(KnownLeader known) {
+        leader = known;
     }
 
     /** Closes its connections while it has nothing to do. It continues as a new process. */
@@ -108,8 +119,10 @@ final class ClientProcess implements AutoCloseable {
     private void send(Operation operation, @Nullable Attempt attempt) {
         long startNanos = System.nanoTime();
         try {
-            if (disconnected || indeterminate || anyStore(RecordedStore::lostSession)) {
+            List<String> next = leader == null ? current : List.of(leader.next(current.getFirst(), failed));
+            if (disconnected || indeterminate || anyStore(RecordedStore::lostSession) || !next.equals(current)) {
                 hangUp();
+                current = next;
                 process = ids.next();
                 stores = connected();
                 disconnected = false;
@@ -127,6 +140,10 @@ final class ClientProcess implements AutoCloseable {
     private void ended(Operation operation, long startNanos, @Nullable Outcome<Answer> outcome,
             @Nullable Throwable failure) {
         indeterminate = outcome instanceof Outcome.Info;
+        if (leader != null && outcome != null) {
+            failed = outcome.problem().filter(error -> !ServiceErrors.isCausedByRequest(error.name())).isPresent();
+            leader.observe(current.getFirst(), operation, outcome);
+        }
         done.accept(new Completion(this, operation, System.nanoTime() - startNanos, outcome, failure));
     }
 

@@ -82,7 +82,7 @@ final class Load implements AutoCloseable {
         this.progress = progress;
         finalOperations = scenario.workloads().stream().filter(CustomWorkload.class::isInstance)
                 .map(workload -> new FinalOperations((CustomWorkload) workload)).toList();
-        List<String> nodes = system.nodes();
+        List<String> nodes = scenario.withClients(system.nodes());
         Optional<VanishingClients> vanishing = scenario.workloads(VanishingWorkload.class).findFirst()
                 .map(workload -> new VanishingClients(workload, random.nextLong(), unanswered));
         connections = new SharedConnections(scenario.concurrency(), node -> system.connect(node, scenario.timeout()));
@@ -91,6 +91,10 @@ final class Load implements AutoCloseable {
             clients.add(new ClientProcess(List.of(nodes.get(i % nodes.size())), recorder, ids,
                     node -> vanishing.map(some -> some.wrap(system.connect(node, scenario.timeout())))
                             .orElseGet(() -> connections.connect(node, ofNode)), this::completed));
+        }
+        if (scenario.followsLeader()) {
+            var leader = new KnownLeader(nodes);
+            clients.forEach(client -> client.follow(leader));
         }
         working = Set.copyOf(clients);
         List<ClientProcess> asked = List.copyOf(clients);

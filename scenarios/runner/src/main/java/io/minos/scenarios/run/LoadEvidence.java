@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 
 /**
  * Resumes a load after the recovery until it has the evidence that a pass needs. All faults are healed by then, so
- * none lasts longer for it, and rates and outages are no longer measured. For the thread of the run.
+ * none lasts longer for it. For the thread of the run.
  */
 final class LoadEvidence {
     static final Duration WITHIN = Duration.ofSeconds(30);
@@ -138,7 +138,7 @@ final class LoadEvidence {
 
         /** Leases and locks may run out between two rounds, so a round waits for the answers, and each is longer. */
         void playRound(String lack) throws InterruptedException {
-            if (rounds == 0) run.phases.enter(Phase.RESUMED);
+            run.phases.enter(Phase.RESUMED); // The pause between two rounds must not count as load.
             run.progress.because("the load goes on: " + lack);
             long successes = tally.successes();
             rounds++;

@@ -31,8 +31,8 @@ final class PhaseLog {
 
     void enter(Phase phase) {
         progress.phase(phase.text());
-        // The service is measured from the start of the load to the end of the recovery.
-        if (phase.compareTo(Phase.RECOVERY) > 0) stopMeter();
+        // The service is measured from the start of the load to the final reads.
+        if (phase.compareTo(Phase.RESUMED) > 0) stopMeter();
         phase.record(recorder);
         if (phase == Phase.LOAD && meter == null) meter = StallMeter.start(recorder);
     }

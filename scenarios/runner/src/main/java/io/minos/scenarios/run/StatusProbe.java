@@ -8,6 +8,8 @@ import io.minos.nemesis.threads.Daemons;
 import io.minos.nemesis.threads.Waits;
 import io.minos.scenarios.cluster.ClusterLifecycle;
 import io.minos.scenarios.cluster.SystemUnderTest;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /** Asks five times a second who leads, past the faults, and records every change. */
@@ -18,6 +20,8 @@ final class StatusProbe implements AutoCloseable {
     private final Recorder recorder;
     private final Progress progress;
     private final Thread thread;
+    private final Map<Long, String> leadersOfTerms = new HashMap<>();
+    private boolean doubted;
     private volatile boolean closed;
     private Optional<SystemUnderTest.Leadership> last = Optional.empty();
 
@@ -42,6 +46,12 @@ final class StatusProbe implements AutoCloseable {
     private void look() {
         Optional<SystemUnderTest.Leadership> now = system.leadership();
         progress.leader(now.map(SystemUnderTest.Leadership::node));
+        boolean isStale = now.filter(seen -> seen.term() > 0
+                && !leadersOfTerms.computeIfAbsent(seen.term(), _ -> seen.node()).equals(seen.node())).isPresent();
+        // etcd names a new leader before it has applied an entry of that leader's term, and until then reports the old
+        // term. The next look usually has the right one. If not, the leader is recorded without a term.
+        if (isStale) now = doubted ? Optional.of(new SystemUnderTest.Leadership(now.get().node(), 0)) : Optional.empty();
+        doubted = isStale;
         if (now.isPresent() && !now.equals(last)) {
             last = now;
             var value = JsonNodeFactory.instance.objectNode().put("node", now.get().node());

@@ -31,8 +31,8 @@ public record BlastRadius(int nodes, int ofNodes, int clients, int ofClients, bo
                                         all)),
                         Math::max);
         int nodes = Math.min(s.experiment().nodesMax(), Math.min(all, planned));
-        int clients =
-                nodes * (s.concurrency() / all) + Math.min(nodes, s.concurrency() % all); // they take the nodes in turn
+        int served = s.clientNodeCount(); // The clients take these nodes in turn.
+        int clients = Math.min(nodes, served) * (s.concurrency() / served) + Math.min(nodes, s.concurrency() % served);
         return new BlastRadius(
                 nodes, all, clients, s.concurrency(), s.experiment().isBounded());
     }

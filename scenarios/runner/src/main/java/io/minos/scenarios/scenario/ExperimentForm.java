@@ -2,6 +2,7 @@ package io.minos.scenarios.scenario;
 
 import io.minos.checker.measure.service.ServiceLimit;
 import io.minos.checker.measure.service.ServiceLimit.Figure;
+import io.minos.checker.measure.service.ServiceLimit.Scope;
 import io.minos.checker.measure.service.ServiceLimits;
 import io.minos.checker.verdict.Measure;
 import io.minos.format.Key;
@@ -12,7 +13,9 @@ import io.minos.format.Types;
 import io.minos.scenarios.scenario.section.Abort;
 import io.minos.scenarios.scenario.section.OutageKeys;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -24,27 +27,35 @@ final class ExperimentForm {
         static final Limits NONE = new Limits(Map.of(), ServiceLimits.NONE);
     }
 
+    private static final Section<List<ServiceLimit>> OF_KIND =
+            new Section<>("bounds", kind -> bounds(kind, ExperimentForm.FIGURES));
+    private static final List<Key<ServiceLimit>> FIGURES = figures(OF_KIND, limits -> limits);
+
     static final Section<Limits> LIMITS =
             new Section<>("limits", ExperimentForm::limits).include(OutageKeys.SECTION, Limits::outages);
-    private static final List<Key<ServiceLimit>> DURING =
-            figures(LIMITS, limits -> limits.service().during());
+    private static final Bounds DURING =
+            Bounds.in(LIMITS, limits -> limits.service().during());
+    private static final Key<Duration> WINDOW = LIMITS.key(
+                    "window",
+                    Types.DURATION.check(window -> window.toMillis() > 0, "must be at least 1ms"),
+                    "The limits on errors, latency and throughput must hold in every [window](service.md#windows) of this much load.")
+            .orElse(ServiceLimits.NONE.window())
+            .from(limits -> limits.service().window());
     private static final Section<ServiceLimits> RECOVERY = new Section<>("after", ExperimentForm::recovery);
     private static final Key<Duration> WITHIN = RECOVERY.key(
                     "within",
                     Types.DURATION,
-                    "The store has this long after the last heal to recover, before the limits beside this key apply.")
+                    "The store has this long after each heal to recover, before the limits beside this key apply.")
             .orElse(Duration.ZERO)
             .from(ServiceLimits::within);
-    private static final List<Key<ServiceLimit>> AFTERWARDS = figures(RECOVERY, ServiceLimits::after);
+    private static final Bounds AFTERWARDS = Bounds.in(RECOVERY, ServiceLimits::after);
     private static final Key<ServiceLimits> AFTER = LIMITS.key(
                     "after",
                     RECOVERY,
-                    "These limits apply from the last"
-                            + " heal to the end of the load. The others on errors, latency and throughput apply from the first fault to"
-                            + " the last heal.")
+                    "These limits apply after each heal. The others on errors, latency and throughput apply during each fault, and between faults.")
             .orElse(ServiceLimits.NONE, "none")
             .from(limits -> new ServiceLimits(
-                    List.of(), limits.service().after(), limits.service().within()));
+                    List.of(), limits.service().after(), limits.service().within(), ServiceLimits.NONE.window()));
 
     private static final Section<Abort> CONDITIONS = new Section<>("abort", ExperimentForm::abort);
     private static final Key<Duration> WITHOUT_SUCCESS = CONDITIONS
@@ -100,6 +111,38 @@ final class ExperimentForm {
             .orElse(Integer.MAX_VALUE, "none")
             .from(Experiment::nodesMax);
 
+    /** The keys of one section that bound all requests, the reads, and the writes. */
+    private record Bounds(List<Key<ServiceLimit>> all, Key<List<ServiceLimit>> reads, Key<List<ServiceLimit>> writes) {
+        static <T> Bounds in(Section<T> section, Function<T, List<ServiceLimit>> limits) {
+            return new Bounds(
+                    figures(section, limits.andThen(each -> of(Scope.ALL, each))),
+                    kind(section, Scope.READS, limits),
+                    kind(section, Scope.WRITES, limits));
+        }
+
+        private static <T> Key<List<ServiceLimit>> kind(
+                Section<T> section, Scope scope, Function<T, List<ServiceLimit>> limits) {
+            String name = scope.name().toLowerCase(Locale.ROOT);
+            return section.key(
+                            name,
+                            OF_KIND,
+                            "These limits on errors, latency and throughput count only the " + name + ".")
+                    .orElse(List.of(), "none")
+                    .from(whole -> of(scope, limits.apply(whole)));
+        }
+
+        private static List<ServiceLimit> of(Scope scope, List<ServiceLimit> limits) {
+            return limits.stream().filter(limit -> limit.scope() == scope).toList();
+        }
+
+        List<ServiceLimit> read(Mapping limits) {
+            List<ServiceLimit> bounds = new ArrayList<>(bounds(limits, all));
+            limits.get(reads).forEach(limit -> bounds.add(limit.on(Scope.READS)));
+            limits.get(writes).forEach(limit -> bounds.add(limit.on(Scope.WRITES)));
+            return bounds;
+        }
+    }
+
     private ExperimentForm() {}
 
     static Experiment read(Mapping top, ServiceLimits limits) {
@@ -146,13 +189,14 @@ final class ExperimentForm {
     private static Limits limits(Mapping limits) {
         Map<Measure, Duration> outages = OutageKeys.read(limits);
         ServiceLimits after = limits.get(AFTER);
-        return new Limits(outages, new ServiceLimits(bounds(limits, DURING), after.after(), after.within()));
+        return new Limits(
+                outages, new ServiceLimits(DURING.read(limits), after.after(), after.within(), limits.get(WINDOW)));
     }
 
     private static ServiceLimits recovery(Mapping after) {
-        List<ServiceLimit> bounds = bounds(after, AFTERWARDS);
+        List<ServiceLimit> bounds = AFTERWARDS.read(after);
         if (bounds.isEmpty()) throw after.wrong("must bound something, as in {within: 5s, throughput: 80%}");
-        return new ServiceLimits(List.of(), bounds, after.get(WITHIN));
+        return new ServiceLimits(List.of(), bounds, after.get(WITHIN), ServiceLimits.NONE.window());
     }
 
     private static Abort abort(Mapping abort) {

@@ -18,6 +18,7 @@ import io.minos.checker.workload.WorkloadDefinition;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
+import io.minos.scenarios.scenario.section.Abort;
 import io.minos.scenarios.scenario.section.Episode;
 import io.minos.scenarios.scenario.section.Rate;
 import io.minos.scenarios.scenario.section.RetryPolicy;
@@ -35,6 +36,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -64,6 +66,7 @@ import java.util.stream.Stream;
  * @param openLoop whether requests arrive at the rate whatever the store does, and not only when a client is free
  * @param retry how the requests of an open loop are retried
  * @param age what the store holds when the load begins
+ * @param clientNodes the nodes that the load goes to; empty for all
  */
 public record Scenario(
         String name,
@@ -91,7 +94,8 @@ public record Scenario(
         Optional<SweepAim> sweepAt,
         boolean openLoop,
         RetryPolicy retry,
-        StoreAge age) {
+        StoreAge age,
+        List<String> clientNodes) {
     public static final int NODES_MAX = 9;
     /** The key of scenario and suite files. */
     public static final String AVOID_KNOWN_BUGS = "avoidKnownBugs";
@@ -148,6 +152,8 @@ public record Scenario(
         checks = List.copyOf(checks);
         episodes = List.copyOf(episodes);
         swept = List.copyOf(swept);
+        clientNodes = List.copyOf(clientNodes);
+        require(clientNodes.isEmpty() || !cluster.isMaelstrom(), "clientNodes does not apply to a Maelstrom program");
         shapes = shapes.map(List::copyOf);
         require(name.matches("[A-Za-z0-9-]+"), "name must consist of letters, digits and dashes, not \"" + name + "\"");
         require(name.length() <= NAME_LENGTH_MAX, "name must have at most " + NAME_LENGTH_MAX + " characters, since it is part of a directory's name");
@@ -177,7 +183,7 @@ public record Scenario(
         return new Scenario(name, description, cluster, workloads, faults, duration, rate, concurrency, timeout,
                 compactEvery, List.of(), Map.of(), OptionalLong.empty(), Experiment.NONE, Guarantees.UNSTATED, false,
                 false, false, Duration.ZERO, Optional.empty(), List.of(), List.of(), Optional.empty(), false,
-                RetryPolicy.NONE, StoreAge.EMPTY);
+                RetryPolicy.NONE, StoreAge.EMPTY, List.of());
     }
 
     public Scenario withLimits(Map<Measure, Duration> others) {
@@ -382,6 +388,26 @@ public record Scenario(
         return !limits.isEmpty() || !experiment.serviceLimits().isEmpty();
     }
 
+    /** Returns those of a cluster's nodes that the load goes to. A shrunk cluster may have none of the named ones. */
+    public List<String> withClients(List<String> nodes) {
+        List<String> named = nodes.stream().filter(clientNodes::contains).toList();
+        return named.isEmpty() ? nodes : named;
+    }
+
+    /** Returns how many nodes the load goes to. */
+    public int clientNodeCount() {
+        return withClients(IntStream.rangeClosed(1, cluster.nodes()).mapToObj(i -> "n" + i).toList()).size();
+    }
+
+    /**
+     * Returns whether clients stay with the leader where only the leader serves, as an application's do. In other runs
+     * each asks its own node first, which finds a deposed leader that still serves, and measures every node's outages.
+     */
+    public boolean followsLeader() {
+        return (hasLimits() || !experiment.hypothesis().isEmpty() || !experiment.abort().equals(Abort.NEVER))
+                && !limits.containsKey(Measure.ELSEWHERE) && !limits.containsKey(Measure.EVERYWHERE_AFTER_HEAL);
+    }
+
     /** Puts into the run event what promises are judged by, beside the answers. */
     public void tellJudge(ObjectNode run) {
         workloads.forEach(workload -> PlannedWorkloads.write(workload, run));
@@ -392,6 +418,7 @@ public record Scenario(
                 .sorted(Map.Entry.comparingByKey()).filter(limit -> cluster.flags().containsKey(limit.getKey()))
                 .forEach(limit -> run.put(limit.getValue(), cluster.flags().get(limit.getKey())));
         experiment.tell(run);
+        clientNodes.forEach(node -> run.withArrayProperty(AvailabilityCheck.CLIENT_NODES).add(node));
         promises.writeTo(run);
         limits.forEach((measure, limit) -> run.withObjectProperty(AvailabilityCheck.LIMITS).put(measure.text(), limit.toMillis()));
     }

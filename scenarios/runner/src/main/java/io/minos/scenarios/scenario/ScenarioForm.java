@@ -1,6 +1,7 @@
 package io.minos.scenarios.scenario;
 
 import io.minos.checker.check.Guarantees;
+import io.minos.checker.measure.service.AvailabilityCheck;
 import io.minos.checker.registry.CheckRegistry;
 import io.minos.checker.workload.PlannedWorkloads;
 import io.minos.checker.workload.WorkloadDefinition;
@@ -175,6 +176,12 @@ final class ScenarioForm {
             .orElse(6)
             .from(Scenario::concurrency)
             .always();
+    private static final Key<List<String>> CLIENT_NODES = TOP.key(
+                    AvailabilityCheck.CLIENT_NODES,
+                    TEXT_LIST,
+                    "The load goes [only to these nodes](service.md#clients-like-your-own), as in `[n1, n2]`. Faults can still hit the others.")
+            .orElse(List.of(), "all")
+            .from(Scenario::clientNodes);
     private static final Key<Duration> TIMEOUT = TOP.key(
                     "timeout",
                     Types.DURATION,
@@ -374,7 +381,8 @@ final class ScenarioForm {
                 top.find(SWEEP_AT),
                 top.get(OPEN_LOOP),
                 top.get(RETRY),
-                top.get(AGED));
+                top.get(AGED),
+                top.get(CLIENT_NODES));
     }
 
     private static RetryPolicy retry(Mapping retry) {

@@ -1,6 +1,7 @@
 package io.minos.scenarios.scenario;
 
 import io.minos.checker.history.index.FaultTrait;
+import io.minos.checker.measure.service.AvailabilityCheck;
 import io.minos.checker.measure.service.ServiceLimit;
 import io.minos.checker.measure.service.ServiceLimits;
 import io.minos.checker.measure.state.GeneralState;
@@ -63,6 +64,14 @@ public final class ScenarioValidator {
         for (int i = 0; i < scenario.episodes().size(); i++) {
             check(scenario.episodes().get(i), "episodes[" + i + "]");
         }
+        for (String node : scenario.clientNodes()) {
+            if (!nodes.contains(node)) {
+                throw new ScenarioException(
+                        file,
+                        AvailabilityCheck.CLIENT_NODES,
+                        "cannot name \"" + node + "\"; allowed are " + String.join(", ", nodes));
+            }
+        }
         ServiceLimits limits = scenario.experiment().serviceLimits();
         check(limits.during(), "limits.");
         check(limits.after(), "limits.after.");
@@ -71,8 +80,7 @@ public final class ScenarioValidator {
                     file, "limits.after.within", "leaves no load to judge; shorten it, or raise duration");
         }
         if (!limits.after().isEmpty() && scenario.allFaults().isEmpty()) {
-            throw new ScenarioException(
-                    file, "limits.after", "applies after the last heal, and the scenario has no fault");
+            throw new ScenarioException(file, "limits.after", "applies after a heal, and the scenario has no fault");
         }
         List<String> checks = new ArrayList<>(CheckRegistry.names());
         scenario.workloads().stream()
@@ -98,7 +106,7 @@ public final class ScenarioValidator {
             if (limit.figure() == ServiceLimit.Figure.THROUGHPUT && exceeds && scenario.rate() != Rate.MAX) {
                 throw new ScenarioException(
                         file,
-                        path + limit.figure().key(),
+                        path + limit.key(),
                         "is " + limit.text() + ", and the clients" + " send only " + Quantities.number(scenario.rate())
                                 + " requests a second; lower it, or raise rate");
             }

@@ -12,12 +12,15 @@ import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;
 import io.minos.scenarios.cluster.ProcessIds;
+import io.minos.scenarios.store.support.LeaderRedirect;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -167,5 +170,40 @@ class LoadClientsTest {
                     .isEqualTo(clients);
         }
         assertThat(connections).allMatch(connection -> connection.disconnected);
+    }
+
+    @Test
+    void a_client_stays_with_the_leader_and_looks_for_the_next_one_when_it_fails() throws Exception {
+        List<String> nodes = List.of("n1", "n2", "n3");
+        var leader = new AtomicReference<>("n1");
+        var write = new Action.Write("k", "v");
+        var redirect = new LeaderRedirect(nodes, LeaderRedirect.REFUSED);
+        Function<String, Store> connect = node -> operation -> CompletableFuture.completedFuture(
+                node.equals(leader.get())
+                        ? Outcome.ok(new Answer(write))
+                        : Outcome.of(
+                                node.equals("n1")
+                                        ? new CallError("timeout", false, "")
+                                        : new CallError(LeaderRedirect.REFUSED, true, "")));
+        var completions = new LinkedBlockingQueue<ClientProcess.Completion>();
+        Path file = directory.resolve("history");
+        try (var history = HistoryWriter.create(file, JsonNodeFactory.instance.objectNode());
+                var client = new ClientProcess(
+                        List.of("n3"),
+                        history,
+                        new ProcessIds(),
+                        node -> redirect.client(node, connect),
+                        completions::add)) {
+            client.follow(new KnownLeader(nodes));
+            for (String leads : List.of("n1", "n1", "n3", "n3", "n3")) {
+                leader.set(leads);
+                client.perform(Operation.request(write));
+                completions.take();
+            }
+        }
+
+        assertThat(HistoryReader.read(file).operations())
+                .extracting(one -> one.node())
+                .containsExactly("n3", "n1", "n1", "n2", "n3");
     }
 }

@@ -3,9 +3,11 @@ package io.minos.scenarios.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.minos.checker.measure.service.ServiceLimit;
 import io.minos.checker.measure.service.ServiceLimits;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -55,6 +57,8 @@ class ExperimentLimitsTest {
             {after: {p99: , errors: 5%}} | limits.after.p99 has no value
             {writesAgain: , errors: 5%}  | limits.writesAgain has no value
             {after: {within: 1m, p50: 2x}} | limits.after.within leaves no load to judge
+            {window: 0s}                 | limits.window must be at least 1ms
+            {reads: {throughput: 101/s}} | limits.reads.throughput is 101/s
             {after: {within: 3s}}        | limits.after must bound something
             {after: {writesAgain: 3s}}   | limits.after.writesAgain is not a field
             """)
@@ -68,7 +72,22 @@ class ExperimentLimitsTest {
     @Test
     void limits_after_the_last_heal_need_a_fault() {
         assertThatThrownBy(() -> checked(CALM + "limits: {after: {errors: 1%}}"))
-                .hasMessage("f.yaml: limits.after applies after the last heal, and the scenario has no fault");
+                .hasMessage("f.yaml: limits.after applies after a heal, and the scenario has no fault");
+    }
+
+    @Test
+    void kinds_windows_and_the_nodes_of_clients_reach_the_judge_and_a_stored_scenario() {
+        Scenario scenario = checked(FAULTY
+                + "clientNodes: [n2]\nlimits: {window: 5s, p99: 1s, reads: {p99: 9ms}, after: {writes: {errors: 1%}}}");
+        var run = JsonNodeFactory.instance.objectNode();
+        scenario.tellJudge(run);
+
+        assertThat(run.path(ServiceLimits.FIELD).toString().replace("\"", ""))
+                .isEqualTo("{during:{p99:1s,reads.p99:9ms},after:{writes.errors:1%},windowMillis:5000}");
+        assertThat(scenario.withClients(List.of("n1", "n2", "n3"))).containsExactly("n2");
+        assertThat(ScenarioFile.parse("f.yaml", ScenarioText.full(scenario))).isEqualTo(scenario);
+        assertThatThrownBy(() -> checked(CALM + "clientNodes: [n4]"))
+                .hasMessage("f.yaml: clientNodes cannot name \"n4\"; allowed are n1, n2, n3");
     }
 
     private static Scenario checked(String yaml) {

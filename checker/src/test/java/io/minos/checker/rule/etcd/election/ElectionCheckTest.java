@@ -18,6 +18,7 @@ import io.minos.checker.history.LeaseAction;
 import io.minos.checker.history.Seen;
 import io.minos.checker.measure.service.ServiceSummary;
 import io.minos.checker.rule.revision.RevisionMonotonic;
+import io.minos.checker.verdict.Measure;
 import io.minos.checker.verdict.Verdict;
 import java.util.List;
 import java.util.function.Function;
@@ -56,9 +57,13 @@ class ElectionCheckTest {
     void a_resignation_ends_an_outage_of_writes_and_a_read_of_the_leader_does_not() {
         Script run = read(elected().fault("kill"), 1, "v1", 2, 2, 1, 2).pass(3).ok(RESIGN, 3);
 
-        assertThat(ServiceSummary.of(run.history()).availability().recoveries())
-                .singleElement()
-                .satisfies(recovery -> assertThat(recovery.writesMillis()).isBetween(3_000L, 3_100L));
+        assertThat(ServiceSummary.of(run.history())
+                        .availability()
+                        .service()
+                        .longest()
+                        .get(Measure.WRITES_AGAIN)
+                        .nanosMax())
+                .isBetween(3_000_000_000L, 3_100_000_000L);
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.minos.reports.compare.ComparisonFile;
 import io.minos.reports.compare.ComparisonPage;
 import io.minos.reports.compare.ComparisonText;
 import io.minos.reports.compare.Finding.News;
+import io.minos.reports.document.Page;
 import io.minos.reports.gate.CampaignPlan;
 import io.minos.reports.runs.RecordedRuns;
 import io.minos.reports.summary.CommandSummary;
@@ -157,7 +158,16 @@ public final class CompareCommand extends Subcommand {
         int code = hasFailed && verdict != Verdict.INVALID ? ExitCodes.HARNESS_FAILED : verdict.exitCode();
         if (directory.isPresent()) {
             Artifacts.replace(directory.get().resolve(ComparisonFile.NAME), ComparisonFile.json(comparison));
-            Artifacts.replace(directory.get().resolve(ComparisonPage.NAME), ComparisonPage.html(comparison));
+            Artifacts.replace(
+                    directory.get().resolve(ComparisonPage.NAME),
+                    ComparisonPage.html(
+                            comparison,
+                            file -> Page.address(directory
+                                    .get()
+                                    .toAbsolutePath()
+                                    .normalize()
+                                    .relativize(file.toAbsolutePath().normalize())
+                                    .toString())));
             String word = CommandSummary.word(code);
             String reason = comparison.sentence()
                     + comparison.findings(News.NEW).stream()

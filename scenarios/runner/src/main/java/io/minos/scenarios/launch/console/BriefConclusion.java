@@ -16,21 +16,16 @@ import io.minos.reports.Caveats;
 import io.minos.reports.CoverageText;
 import io.minos.reports.Exhibit;
 import io.minos.reports.Headline;
-import io.minos.reports.LongRunReports;
 import io.minos.reports.Reports;
 import io.minos.reports.RunFacts;
 import io.minos.reports.finding.ClueText;
 import io.minos.reports.finding.Triage;
 import io.minos.reports.finding.TriageText;
 import io.minos.reports.plot.Units;
-import io.minos.reports.runs.Provenance;
-import io.minos.reports.text.NextCommands;
 import io.minos.reports.text.PassLimit;
 import io.minos.reports.text.PlanText;
 import io.minos.scenarios.os.terminal.Brief;
 import io.minos.scenarios.os.terminal.Brief.Limit;
-import io.minos.scenarios.scenario.ScenarioCopy;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -174,13 +169,9 @@ record BriefConclusion(Judgement judgement, Optional<Path> directory) {
                                         .orElse(""));
     }
 
-    /** Only a run that Minos can start again from its own scenario can be shrunk. */
     private Optional<String> next() {
         return directory
-                .filter(run -> Files.exists(run.resolve(ScenarioCopy.FILE))
-                        && !LongRunReports.isLongRun(run)
-                        && !new Provenance(judgement.run()).isAttached())
-                .map(run -> NextCommands.of(judgement.run()).line("shrink", run))
+                .flatMap(run -> new RunFacts(judgement.run(), run.toString()).shrink())
                 .or(() -> new RunFacts(judgement.run(), "").again());
     }
 
@@ -194,7 +185,10 @@ record BriefConclusion(Judgement judgement, Optional<Path> directory) {
                 .ifPresent(stated -> brief.row(
                         "stated",
                         "\"" + stated.text() + "\" " + stated.ended()
-                                + (stated.outcome() == Verdict.VALID ? "." : ": " + stated.why())));
+                                + (stated.outcome() == Verdict.VALID
+                                                || stated.why().startsWith(Headline.lead(judgement))
+                                        ? "."
+                                        : ": " + stated.why())));
     }
 
     private void crossCheck(Brief brief) {

@@ -8,6 +8,7 @@ import io.minos.checker.history.Recorder;
 import io.minos.checker.measure.assertion.CommandRole;
 import io.minos.checker.measure.assertion.TestCommandsCheck;
 import io.minos.checker.measure.assertion.TestCommandsWorkload;
+import io.minos.checker.measure.assertion.TestTemplate;
 import io.minos.format.Quantities;
 import io.minos.format.output.Artifacts;
 import io.minos.nemesis.cluster.DataFiles;
@@ -59,6 +60,7 @@ public final class CommandLauncher implements AutoCloseable {
     private final AtomicBoolean hasReached = new AtomicBoolean();
     private final ExecutorService threads = Executors.newCachedThreadPool(Daemons.named("test-command"));
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
+    private final boolean hasDrivers;
     private int started;
     private volatile boolean killed;
 
@@ -76,6 +78,7 @@ public final class CommandLauncher implements AutoCloseable {
         this.recorder = recorder;
         this.ids = ids;
         this.progress = progress;
+        hasDrivers = TestTemplate.read(workload.directory()).commands().stream().anyMatch(CommandRole::isDriver);
         List<InetSocketAddress> addresses =
                 cluster.nodes().stream().map(cluster::entrance).toList();
         directEnvironment = environment(cluster, addresses);
@@ -166,7 +169,7 @@ public final class CommandLauncher implements AutoCloseable {
         Path log = run.resolve(action.key());
         progress.accept(recorder.record(process, null, Event.Type.INVOKE, action.f(), action, null, null)
                 .type());
-        int drivers = CommandRole.isDriver(action.name()) ? 1 : 0;
+        int drivers = CommandRole.isOfLoad(action.name()) && !isBesideDrivers(action.name()) ? 1 : 0;
         runningDrivers.addAndGet(drivers);
         Optional<Integer> status = execute(action.name(), log);
         runningDrivers.addAndGet(-drivers);
@@ -201,6 +204,10 @@ public final class CommandLauncher implements AutoCloseable {
         return end.type() == Event.Type.OK;
     }
 
+    private boolean isBesideDrivers(String command) {
+        return hasDrivers && CommandRole.ANYTIME.includes(command);
+    }
+
     /** Returns the exit status, or nothing if the command had to be killed. None of its children outlives it. */
     private Optional<Integer> execute(String command, Path log) {
         ProcessBuilder builder = new ProcessBuilder(
@@ -208,7 +215,7 @@ public final class CommandLauncher implements AutoCloseable {
                 .directory(run.resolve(WORK).toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(Artifacts.outputTo(log));
-        builder.environment().putAll(CommandRole.ANYTIME.includes(command) ? directEnvironment : environment);
+        builder.environment().putAll(isBesideDrivers(command) ? directEnvironment : environment);
         try {
             Files.createDirectories(run.resolve(WORK)); // An earlier command may have removed it.
             TiedProcess process = AssertionCollector.start(builder, log, TiedProcess::start);

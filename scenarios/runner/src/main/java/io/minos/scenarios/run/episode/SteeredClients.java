@@ -83,9 +83,8 @@ public final class SteeredClients implements EpisodeClients, AutoCloseable {
 
     @Override
     public void readAt(String node) {
-        if (!isMeasured() && system.nodes().contains(node)) {
-            spotReads.accept(system.nodes().indexOf(node));
-        }
+        int index = scenario.withClients(system.nodes()).indexOf(node);
+        if (!isMeasured() && index >= 0) spotReads.accept(index);
     }
 
     @Override

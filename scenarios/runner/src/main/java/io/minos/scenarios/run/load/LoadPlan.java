@@ -121,7 +121,7 @@ public final class LoadPlan<C> {
         this.working = clients.working();
         working.forEach(client -> numbers.putIfAbsent(client, numbers.size()));
         this.followUps = new FollowUps(scenario);
-        this.nodes = scenario.cluster().nodes();
+        this.nodes = scenario.clientNodeCount();
         this.spotReads = new SpotReads<>(scenario);
         this.reserves = IntStream.range(0, scenario.hasStorm() || !scenario.episodes().isEmpty() ? nodes : 0)
                 .mapToObj(node -> new ClientReserve<C>((working.size() + nodes - 1 - node) / nodes, scenario.timeout()))

@@ -368,6 +368,9 @@ public record Plan(
         if (asked.openLoop() && !offer.hasRealClients()) {
             throw new ScenarioException(asked.name() + ": the simulator has no open-loop arrivals; use 'minos run'");
         }
+        if (!asked.clientNodes().isEmpty() && !offer.hasRealClients()) {
+            throw new ScenarioException(asked.name() + ": the simulator has clients on every node; remove clientNodes");
+        }
         Map<String, String> workloads = SkippedParts.unsupportedWorkloads(asked, offer);
         Map<String, String> faults = SkippedParts.impossibleFaults(asked, offer);
         Scenario possible = EpisodeNeeds.without(faults.keySet(), asked)

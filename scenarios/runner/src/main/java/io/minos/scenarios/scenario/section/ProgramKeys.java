@@ -118,7 +118,7 @@ public final class ProgramKeys {
                     "leaderOnly",
                     Types.BOOLEAN,
                     "Set this if only the"
-                            + " leader serves. A request that a node refuses with error 11 is then sent to the other nodes.")
+                            + " leader serves. A request that a node refuses with error 11 is then sent to the other nodes. In an experiment, clients [stay with the leader](service.md#clients-like-your-own).")
             .orElse(false);
     public static final Key<Boolean> NO_STACK_TRACES = SECTION.key(
                     "noStackTraces",

@@ -79,6 +79,14 @@ class GeneratorTest {
     }
 
     @Test
+    void a_register_has_the_share_of_reads_that_it_is_given() {
+        List<Operation> operations = operations(Generator.of(new RegisterWorkload(1, 4, 50, 0, 0, 90), f -> true), 1);
+
+        assertThat(operations.stream().filter(one -> one.f().equals("read")).count() / (double) operations.size()).isBetween(0.87, 0.93);
+        assertThat(operations.stream().map(Operation::f).distinct()).contains("write", "cas");
+    }
+
+    @Test
     void a_compare_and_set_mostly_expects_what_is_there_and_often_a_former_value() {
         var store = new HashMap<String, String>();
         Generator generator = Generator.of(new RegisterWorkload(1, 2, 100, 0, 0), f -> true);
