@@ -111,9 +111,8 @@ record ViolationsSection(Markup page, RunReport report, boolean hasTimeline) {
         steps(exhibit);
         logged(exhibit, clues);
         page.open("p", "class", "muted")
-                .text(Units.count(exhibit.count()) + " of the check's "
-                        + Units.count(exhibit.check().anomalyCount(), "violation")
-                        + (exhibit.count() == 1 ? " has" : " have") + " this fingerprint: ")
+                .text("The check found " + Units.count(exhibit.check().anomalyCount(), "violation") + ", "
+ + (exhibit.count() == exhibit.check().anomalyCount() ? "" : Units.count(exhibit.count()) + " of them ") + "with the fingerprint ")
                 .leaf("code", exhibit.fingerprint())
                 .close();
         page.close();

@@ -55,9 +55,8 @@ public record Series(
      * The operations of one kind.
      *
      * @param perBucket the ok operations, by the bucket that they were invoked in
-     * @param latency of the ok operations
      */
-    public record Kind(String f, List<Long> perBucket, long ok, long fail, long info, Percentiles latency) {
+    public record Kind(String f, List<Long> perBucket) {
         public Kind {
             perBucket = List.copyOf(perBucket);
         }

@@ -127,12 +127,8 @@ public final class SeriesCollector {
 
     private List<Kind> kinds(long bucketNanos, int count) {
         List<Kind> kinds = new ArrayList<>();
-        byKind.forEach((f, all) -> {
-            List<Sample> ok = all.stream().filter(sample -> sample.outcome() == Event.Type.OK).toList();
-            long failed = all.stream().filter(sample -> sample.outcome() == Event.Type.FAIL).count();
-            kinds.add(new Kind(f, perBucket(ok.stream().mapToLong(Sample::startNanos), bucketNanos, count), ok.size(), failed,
-                    all.size() - ok.size() - failed, Percentiles.of(ok.stream().mapToLong(Sample::latencyNanos).toArray())));
-        });
+        byKind.forEach((f, all) -> kinds.add(new Kind(f, perBucket(
+                all.stream().filter(sample -> sample.outcome() == Event.Type.OK).mapToLong(Sample::startNanos), bucketNanos, count))));
         return kinds;
     }
 

@@ -1,6 +1,8 @@
 package io.minos.scenarios.run;
 
 import io.minos.checker.check.Ruling;
+import io.minos.checker.check.facts.ServiceErrors;
+import io.minos.checker.history.Event;
 import io.minos.checker.history.History;
 import io.minos.checker.judge.Judge;
 import io.minos.checker.measure.assertion.TestCommandsWorkload;
@@ -55,6 +57,8 @@ final class LoadEvidence {
 
     private Set<String> unread = Set.of();
     private Set<String> favoured = Set.of();
+    /** Whether no request has succeeded since one met an outage. */
+    private volatile boolean isFailing;
 
     /** The load begins now. */
     LoadEvidence(Scenario scenario, RunContext run, TimedLoad load) {
@@ -63,6 +67,7 @@ final class LoadEvidence {
         this.load = load;
         tally = new LoadTally(run.facts);
         run.recorder.tell(tally::observe);
+        run.recorder.tell(event -> isFailing = event.type() != Event.Type.OK && (isFailing || ServiceErrors.isOutage(event.error())));
     }
 
     /** After faults the load always resumes once, to show that the healed cluster works. */
@@ -157,6 +162,7 @@ final class LoadEvidence {
 
         /** A history must not end in failures just because the clients were slow to reconnect. */
         Optional<String> lackOfService() {
+ if (isFailing && scenario.hasLimits()) return Optional.of("the limits need the end of an outage");
             boolean served = hasWorkloads() ? tally.writes() > writesBefore : tally.successes() > successesBefore;
             return served || tally.requests() == requestsBefore
                     ? Optional.empty()

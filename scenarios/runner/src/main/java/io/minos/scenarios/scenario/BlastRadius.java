@@ -4,6 +4,7 @@ import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Target;
 import io.minos.nemesis.fault.Trigger;
 import io.minos.scenarios.scenario.section.Episode;
+import io.minos.scenarios.store.Backends;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -32,9 +33,17 @@ public record BlastRadius(int nodes, int ofNodes, int clients, int ofClients, bo
                         Math::max);
         int nodes = Math.min(s.experiment().nodesMax(), Math.min(all, planned));
         int served = s.clientNodeCount(); // The clients take these nodes in turn.
-        int clients = Math.min(nodes, served) * (s.concurrency() / served) + Math.min(nodes, s.concurrency() % served);
+        int hit = s.allFaults().stream().allMatch(fault -> sparesClients(fault, s)) ? 0 : Math.min(nodes, served);
+        int clients = hit * (s.concurrency() / served) + Math.min(hit, s.concurrency() % served);
         return new BlastRadius(
                 nodes, all, clients, s.concurrency(), s.experiment().isBounded());
+    }
+
+    private static boolean sparesClients(FaultSpec fault, Scenario scenario) {
+        return !scenario.clientNodes().isEmpty()
+                && !fault.namesItsNodes()
+                && fault.target().choices().allMatch(choice -> choice.named().findAny().isPresent())
+                && fault.target().named().noneMatch(node -> scenario.clientNodes().contains(node) || Backends.includes(node));
     }
 
     /** On an existing cluster a storm leaves a majority alone, unless one of its faults names several nodes. */

@@ -90,6 +90,14 @@ class ExperimentLimitsTest {
                 .hasMessage("f.yaml: clientNodes cannot name \"n4\"; allowed are n1, n2, n3");
     }
 
+    @ParameterizedTest
+    @CsvSource({"n3, 0", "n1, 3", "leader, 3"})
+    void a_fault_on_a_node_without_clients_is_announced_to_hit_none(String target, int clients) {
+        Scenario scenario = checked(CALM + "clientNodes: [n1, n2]\nfaults: [{kind: pause, at: 1s, target: " + target + "}]");
+
+        assertThat(BlastRadius.of(scenario).clients()).isEqualTo(clients);
+    }
+
     private static Scenario checked(String yaml) {
         return ScenarioValidator.checked(ScenarioFile.parse("f.yaml", yaml), "f.yaml");
     }
