@@ -62,18 +62,25 @@ record AvailabilitySection(Markup page, Judgement judgement) {
         for (Measure measure : Measure.values()) {
             Distribution seen = distributions.get(measure);
             // Limits judge this figure, which also covers an outage that several faults share.
-            Optional<Long> longest = Optional.ofNullable(judgement.availability().service())
+            Optional<Long> longest = Optional.ofNullable(
+                            judgement.availability().service())
                     .map(service -> service.longest().get(measure))
                     .map(outage -> outage.nanosMax() / 1_000_000)
                     .or(() -> Optional.ofNullable(seen).map(Distribution::maxMillis));
             table.row(
                     name(measure),
-                    seen == null ? Stream.of("0", NONE, NONE) : Stream.of(Units.count(seen.count()), Units.millis(seen.medianMillis()), Units.millis(seen.p90Millis())),
+                    seen == null
+                            ? Stream.of("0", NONE, NONE)
+                            : Stream.of(
+                                    Units.count(seen.count()),
+                                    Units.millis(seen.medianMillis()),
+                                    Units.millis(seen.p90Millis())),
                     longest.map(Units::millis).orElse(NONE),
                     limits.get(measure.text()) instanceof Number millis ? Units.millis(millis.longValue()) : NONE);
         }
-        page.note("The first row counts the outages of a second or more, and each other row the longest outage of each"
-                + " fault. Median and p90 are by nearest rank, and the longest is of all outages. A dash means not observed, which is not zero.");
+        page.note(
+                "The first row counts the outages of a second or more, and each other row the longest outage of each"
+                        + " fault. Median and p90 are by nearest rank, and the longest is of all outages. A dash means not observed, which is not zero.");
     }
 
     private static String name(Measure measure) {

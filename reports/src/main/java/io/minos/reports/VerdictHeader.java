@@ -60,8 +60,9 @@ record VerdictHeader(Markup page, RunReport report) {
             page.styled("lead", first.headline());
             if (!first.isMissedLimit()) happened(first);
             judgement.availability().degradation().ifPresent(sentence -> page.styled("seen", sentence));
-            if (!judgement.harnessFailures().isEmpty())
+            if (!judgement.harnessFailures().isEmpty()) {
                 page.styled("seen", Headline.alsoFailed(judgement).strip());
+            }
             page.open("details").leaf("summary", "Findings: " + triage.sentence());
             TriageText.write(page, triage);
             page.styled("meaning", Headline.violated(judgement)).close();

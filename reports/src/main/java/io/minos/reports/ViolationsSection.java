@@ -112,7 +112,10 @@ record ViolationsSection(Markup page, RunReport report, boolean hasTimeline) {
         logged(exhibit, clues);
         page.open("p", "class", "muted")
                 .text("The check found " + Units.count(exhibit.check().anomalyCount(), "violation") + ", "
- + (exhibit.count() == exhibit.check().anomalyCount() ? "" : Units.count(exhibit.count()) + " of them ") + "with the fingerprint ")
+                        + (exhibit.count() == exhibit.check().anomalyCount()
+                                ? ""
+                                : Units.count(exhibit.count()) + " of them ")
+                        + "with the fingerprint ")
                 .leaf("code", exhibit.fingerprint())
                 .close();
         page.close();

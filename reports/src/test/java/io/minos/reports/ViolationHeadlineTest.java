@@ -13,6 +13,7 @@ import io.minos.checker.verdict.CheckResult;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Shapes;
 import io.minos.checker.verdict.Verdict;
+import io.minos.reports.text.ViolationHeadline;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.charset.StandardCharsets;
@@ -83,9 +84,10 @@ class ViolationHeadlineTest {
                     .map(key -> key.substring(0, key.indexOf('/')))
                     .findFirst()
                     .orElse("any");
-            assertThat(Headline.of(violating(check, kind)).sentence())
+            Exhibit exhibit = Exhibit.first(violating(check, kind)).orElseThrow();
+            assertThat(ViolationHeadline.of(exhibit.check(), exhibit.anomaly()).sentence())
                     .as("the headline of %s; add it to headlines.txt", kind)
-                    .matches("[A-Z][^:.]+: [^:]+\\. The store violated .*")
+                    .matches("[A-Z][^:.]+: [^:]+\\.")
                     .doesNotStartWith("Violation:");
         });
     }

@@ -43,7 +43,7 @@ class ExperimentsTest {
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource(delimiter = ';', textBlock = """
             VALID;   writesAgain=1500 | 0 w x 1 | fault f1 kill n1 | (0 w x 2 | +1000 | 0) | healed f1 true;              writesAgain took 1003 ms at most, and may take 1500 ms
-            INVALID; writesAgain=900 | 0 w x 1 | fault f1 kill n1 | (0 w x 2 | +1000 | 0) | healed f1 true;               no write succeeded for 1001 ms
+            INVALID; writesAgain=900 | 0 w x 1 | fault f1 kill n1 | (0 w x 2 | +1000 | 0) | healed f1 true;               For 1001 ms from 0.005 s on
             UNKNOWN; writesAgain=1500 | 0 w x 1 | fault f1 kill n1 | (0 w x 2 | +1000 | 0) | healed f1 false;             has no evidence that it took effect
             UNKNOWN; writesAgain=1500 | 0 w x 1 | fault f1 kill n1 | 0 w x 2 | healed f1 true | abort why;          The run was aborted after
             VALID;   writesAgain=1500 | 0 w x 1 | fault f1 kill n1 | 0 r x - | 0 w x 2 | healed f1 true;            writesAgain took

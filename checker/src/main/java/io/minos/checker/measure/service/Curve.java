@@ -87,8 +87,9 @@ record Curve(List<Request> requests, Periods load, long startNanos, long endNano
                 if (loadEnd > from) outages.add(Outage.unobserved(from, loadEnd));
                 long resumed = from < probedUntil ? probedUntil : nextArrival(from);
                 long next = firstInvocations[Sorted.firstNotBelow(resumed + 1, requests, Request::endNanos)];
-                if (resumed < to)
+                if (resumed < to) {
                     outages.add(outage(resumed, to, ended, Math.clamp(next, resumed, to), first, success));
+                }
             } else if (from < to) {
                 outages.add(outage(from, to, ended, Math.min(tried, to), first, success));
             }

@@ -88,8 +88,9 @@ record OutageMeasures(ServiceCurves curves) {
             // A node that has served since the heal is not down merely because no request goes to it.
             Outage inCalm = outage.since(outage.observedFromNanos(), Periods.NONE, Periods.NONE)
                     .until(faults.calms().endOfPeriodAt(outage.fromNanos()));
-            if (inCalm.nanos() > 0)
+            if (inCalm.nanos() > 0) {
                 visitor.visit(inCalm, faults.lastHealedBy(outage.fromNanos()).orElseThrow(), node);
+            }
         }
         List<FaultRecord> healed = faults.healedBetween(outage.fromNanos(), outage.toNanos());
         if (healed.isEmpty()) return;

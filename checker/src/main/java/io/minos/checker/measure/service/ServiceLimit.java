@@ -1,8 +1,6 @@
 package io.minos.checker.measure.service;
 
 import io.minos.format.Quantities;
-import java.util.Arrays;
-import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,16 +17,19 @@ public record ServiceLimit(Figure figure, String text, double value, boolean rel
 
     /** The requests that a limit is about. A request that could change something is a write, whether or not it did. */
     public enum Scope {
-        ALL("request", ""),
-        READS("read", "reads."),
-        WRITES("write", "writes.");
+        ALL("request"),
+        READS("read"),
+        WRITES("write");
 
         final String noun;
-        final String prefix;
 
-        Scope(String noun, String prefix) {
+        Scope(String noun) {
             this.noun = noun;
-            this.prefix = prefix;
+        }
+
+        /** Returns the key under which a scenario and a history have the limits of reads or writes. */
+        public String key() {
+            return noun + "s";
         }
 
         boolean includes(Request request) {
@@ -57,10 +58,6 @@ public record ServiceLimit(Figure figure, String text, double value, boolean rel
             return name().toLowerCase(Locale.ROOT);
         }
 
-        public static List<String> keys() {
-            return Arrays.stream(values()).map(Figure::key).toList();
-        }
-
         /** Says how a bound of this figure is written. */
         public String forms() {
             return switch (this) {
@@ -80,9 +77,9 @@ public record ServiceLimit(Figure figure, String text, double value, boolean rel
         return new ServiceLimit(figure, text, value, relative, other);
     }
 
-    /** Returns the limit's name in messages and histories, such as {@code p99} or {@code writes.errors}. */
+    /** Returns the limit's name in messages, such as {@code p99} or {@code writes.errors}. */
     public String key() {
-        return scope.prefix + figure.key();
+        return (scope == Scope.ALL ? "" : scope.key() + ".") + figure.key();
     }
 
     /** @throws IllegalArgumentException if the text is none of the figure's {@linkplain Figure#forms forms} */

@@ -3,12 +3,13 @@ package io.minos.checker.measure.service;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.measure.service.ServiceLimit.Figure;
+import io.minos.checker.measure.service.ServiceLimit.Scope;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * A scenario's limits on errors, latency and throughput.
@@ -42,8 +43,8 @@ public record ServiceLimits(List<ServiceLimit> during, List<ServiceLimit> after,
     public void writeTo(ObjectNode run) {
         if (isEmpty()) return;
         ObjectNode limits = run.putObject(FIELD);
-        during.forEach(limit -> limits.withObjectProperty(DURING).put(limit.key(), limit.text()));
-        after.forEach(limit -> limits.withObjectProperty(AFTER).put(limit.key(), limit.text()));
+        during.forEach(limit -> write(limit, limits.withObjectProperty(DURING)));
+        after.forEach(limit -> write(limit, limits.withObjectProperty(AFTER)));
         if (!within.isZero()) limits.put(WITHIN, within.toMillis());
         if (!window.equals(NONE.window)) limits.put(WINDOW, window.toMillis());
     }
@@ -59,25 +60,31 @@ public record ServiceLimits(List<ServiceLimit> during, List<ServiceLimit> after,
             if (!isKnown) unreadable.accept(part.getKey() + ": " + part.getValue());
         }
         return new ServiceLimits(
-                list(limits.path(DURING), unreadable),
-                list(limits.path(AFTER), unreadable),
+                list(limits.path(DURING), Scope.ALL, unreadable),
+                list(limits.path(AFTER), Scope.ALL, unreadable),
                 Duration.ofMillis(Math.clamp(limits.path(WITHIN).asLong(), 0, MILLIS_MAX)),
                 Duration.ofMillis(Math.clamp(limits.path(WINDOW).asLong(NONE.window.toMillis()), 1, MILLIS_MAX)));
     }
 
-    private static List<ServiceLimit> list(JsonNode limits, Consumer<String> unreadable) {
+    private static void write(ServiceLimit limit, ObjectNode part) {
+        (limit.scope() == Scope.ALL
+                        ? part
+                        : part.withObjectProperty(limit.scope().key()))
+                .put(limit.figure().key(), limit.text());
+    }
+
+    private static List<ServiceLimit> list(JsonNode limits, Scope scope, Consumer<String> unreadable) {
         List<ServiceLimit> read = new ArrayList<>();
         for (Map.Entry<String, JsonNode> limit : limits.properties()) {
-            ServiceLimit.Scope scope = Stream.of(ServiceLimit.Scope.values())
-                    .filter(one -> limit.getKey().startsWith(one.prefix))
-                    .toList()
-                    .getLast();
-            int figure = Figure.keys().indexOf(limit.getKey().substring(scope.prefix.length()));
+            String key = limit.getKey().toUpperCase(Locale.ROOT);
             try {
-                if (figure < 0) throw new IllegalArgumentException(limit.getKey());
-                read.add(ServiceLimit.parse(
-                                Figure.values()[figure], limit.getValue().asText())
-                        .on(scope));
+                if (limit.getValue().isObject() && scope == Scope.ALL) {
+                    read.addAll(list(limit.getValue(), Scope.valueOf(key), unreadable));
+                } else {
+                    read.add(ServiceLimit.parse(
+                                    Figure.valueOf(key), limit.getValue().asText())
+                            .on(scope));
+                }
             } catch (IllegalArgumentException e) {
                 unreadable.accept(limit.getKey() + ": " + limit.getValue());
             }

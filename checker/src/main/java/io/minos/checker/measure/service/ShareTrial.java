@@ -75,7 +75,8 @@ final class ShareTrial extends LimitTrial {
     Optional<String> lack(Tally evidence) {
         int requests = counted(evidence).size();
         return requests < REQUESTS_MIN
-                ? Optional.of(tooFew(requests) + " counted " + evidence.when())
+                ? Optional.of(tooFew(requests) + " counted " + evidence.when()
+                        + (isOfErrors ? "" : ", and quick errors do not count"))
                 : Optional.empty();
     }
 
@@ -134,8 +135,9 @@ final class ShareTrial extends LimitTrial {
         int first = 0;
         for (int end = 1; end <= requests.size(); end++) {
             sums[end] = sums[end - 1] + weight.applyAsLong(end - 1);
-            if (end > length && sums[end] - sums[end - length] > sums[first + length] - sums[first])
+            if (end > length && sums[end] - sums[end - length] > sums[first + length] - sums[first]) {
                 first = end - length;
+            }
         }
         return new Span(requests.subList(first, first + length), sums[first + length] - sums[first]);
     }

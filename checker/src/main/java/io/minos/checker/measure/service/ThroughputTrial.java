@@ -23,8 +23,9 @@ final class ThroughputTrial extends LimitTrial {
     @Override
     Optional<String> lack(Tally evidence) {
         double demanded = demanded(evidence.periods().nanos());
-        if (demanded < REQUESTS_MIN)
+        if (demanded < REQUESTS_MIN) {
             return Optional.of("it amounts to " + tooFew((long) demanded) + " " + evidence.when());
+        }
         return evidence.successes().size() < demanded
                 ? Optional.of("it was missed " + evidence.when() + " in parts that are each too short to tell")
                 : Optional.empty();

@@ -139,4 +139,12 @@ final class LoadHistory {
     private static Event event(long nanos, String process, String f, ObjectNode value) {
         return new Event(0, nanos, process, null, Event.Type.INFO, f, value, null, null);
     }
+
+    /** @param path such as {@code after.writes.p99} */
+    LoadHistory limit(String path, String bound) {
+        int last = path.lastIndexOf('.');
+        run.withObject("/" + ServiceLimits.FIELD + "/" + path.substring(0, last).replace('.', '/'))
+                .put(path.substring(last + 1), bound);
+        return this;
+    }
 }

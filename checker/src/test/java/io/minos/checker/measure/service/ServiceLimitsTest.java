@@ -47,11 +47,8 @@ class ServiceLimitsTest {
     }
 
     private static CheckResult judge(LoadHistory input, String limit) {
-        String[] words = limit.replaceFirst("\\.", "=").split("=");
-        input.run
-                .withObjectProperty(ServiceLimits.FIELD)
-                .withObjectProperty(words[0])
-                .put(words[1], words[2]);
+        String[] words = limit.split("=");
+        input.limit(words[0], words[1]);
         return new AvailabilityCheck().check(input.history(MILLI), Budget.unlimited());
     }
 
@@ -319,8 +316,9 @@ class ServiceLimitsTest {
     @CsvSource({"1500, high-latency", "300, VALID"})
     void a_long_wait_counts_although_it_ends_in_an_error(long wait, String expected) {
         LoadHistory input = run("10 5 0", "10 5 0");
-        for (long tick = 4002; tick < 8000; tick += 25)
+        for (long tick = 4002; tick < 8000; tick += 25) {
             input.calls.add(new Call("n3", true, tick, tick + wait, "crash", 1));
+        }
 
         assertThat(outcome(judge(input, "during.p90=400ms"))).isEqualTo(expected);
     }
@@ -329,8 +327,9 @@ class ServiceLimitsTest {
     @CsvSource({"4000, errors", "0, VALID"})
     void refusals_are_errors_where_they_exceed_their_share_before_the_faults(long from, String expected) {
         LoadHistory input = run("10 5 0", "10 5 0");
-        for (long tick = from + 2; tick < 8000; tick += 20)
+        for (long tick = from + 2; tick < 8000; tick += 20) {
             input.calls.add(new Call("n2", true, tick, tick + 5, "conflict", 1));
+        }
 
         assertThat(outcome(judge(input, "during.errors=1%"))).isEqualTo(expected);
     }

@@ -179,9 +179,8 @@ class ServiceOracleTest {
             input.run
                     .putObject(ServiceLimits.FIELD)
                     .put("withinMillis", withinMillis)
-                    .put("windowMillis", windowMillis)
-                    .putObject(isAfter ? "after" : "during")
-                    .put(key, text);
+                    .put("windowMillis", windowMillis);
+            input.limit((isAfter ? "after." : "during.") + key, text);
             return new AvailabilityCheck().check(input.history(TICK_NANOS), Budget.unlimited());
         }
     }

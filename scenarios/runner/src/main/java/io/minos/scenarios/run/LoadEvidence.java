@@ -67,7 +67,8 @@ final class LoadEvidence {
         this.load = load;
         tally = new LoadTally(run.facts);
         run.recorder.tell(tally::observe);
-        run.recorder.tell(event -> isFailing = event.type() != Event.Type.OK && (isFailing || ServiceErrors.isOutage(event.error())));
+        run.recorder.tell(event ->
+                isFailing = event.type() != Event.Type.OK && (isFailing || ServiceErrors.isOutage(event.error())));
     }
 
     /** After faults the load always resumes once, to show that the healed cluster works. */
@@ -162,7 +163,7 @@ final class LoadEvidence {
 
         /** A history must not end in failures just because the clients were slow to reconnect. */
         Optional<String> lackOfService() {
- if (isFailing && scenario.hasLimits()) return Optional.of("the limits need the end of an outage");
+            if (isFailing && scenario.hasLimits()) return Optional.of("the limits need the end of an outage");
             boolean served = hasWorkloads() ? tally.writes() > writesBefore : tally.successes() > successesBefore;
             return served || tally.requests() == requestsBefore
                     ? Optional.empty()

@@ -42,8 +42,12 @@ public record BlastRadius(int nodes, int ofNodes, int clients, int ofClients, bo
     private static boolean sparesClients(FaultSpec fault, Scenario scenario) {
         return !scenario.clientNodes().isEmpty()
                 && !fault.namesItsNodes()
-                && fault.target().choices().allMatch(choice -> choice.named().findAny().isPresent())
-                && fault.target().named().noneMatch(node -> scenario.clientNodes().contains(node) || Backends.includes(node));
+                && fault.target()
+                        .choices()
+                        .allMatch(choice -> choice.named().findAny().isPresent())
+                && fault.target()
+                        .named()
+                        .noneMatch(node -> scenario.clientNodes().contains(node) || Backends.includes(node));
     }
 
     /** On an existing cluster a storm leaves a majority alone, unless one of its faults names several nodes. */

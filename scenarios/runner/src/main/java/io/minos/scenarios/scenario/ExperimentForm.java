@@ -15,7 +15,6 @@ import io.minos.scenarios.scenario.section.OutageKeys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -122,7 +121,7 @@ final class ExperimentForm {
 
         private static <T> Key<List<ServiceLimit>> kind(
                 Section<T> section, Scope scope, Function<T, List<ServiceLimit>> limits) {
-            String name = scope.name().toLowerCase(Locale.ROOT);
+            String name = scope.key();
             return section.key(
                             name,
                             OF_KIND,

@@ -377,7 +377,7 @@ class RunTest {
         Judgement first = run(scenario("limits: {withoutSuccess: 1ms, newLeader: 1s}"), slow, (recorder, random) -> new Idle());
         assertThat(first.checks()).filteredOn(check -> check.check().equals("availability")).singleElement().satisfies(check -> {
             assertThat(check.verdict()).isEqualTo(Verdict.INVALID);
-            assertThat(check.reason()).contains("no operation succeeded for", "the limit withoutSuccess is 1 ms");
+            assertThat(check.reason()).contains("no operation succeeded;", "the limit withoutSuccess is 1 ms");
         });
 
         Judgement again = Run.judge(directory.resolve("run"), new MemoryCluster().logs(), Duration.ofSeconds(60));

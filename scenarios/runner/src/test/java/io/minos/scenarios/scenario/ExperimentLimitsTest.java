@@ -83,7 +83,7 @@ class ExperimentLimitsTest {
         scenario.tellJudge(run);
 
         assertThat(run.path(ServiceLimits.FIELD).toString().replace("\"", ""))
-                .isEqualTo("{during:{p99:1s,reads.p99:9ms},after:{writes.errors:1%},windowMillis:5000}");
+                .isEqualTo("{during:{p99:1s,reads:{p99:9ms}},after:{writes:{errors:1%}},windowMillis:5000}");
         assertThat(scenario.withClients(List.of("n1", "n2", "n3"))).containsExactly("n2");
         assertThat(ScenarioFile.parse("f.yaml", ScenarioText.full(scenario))).isEqualTo(scenario);
         assertThatThrownBy(() -> checked(CALM + "clientNodes: [n4]"))
@@ -93,7 +93,8 @@ class ExperimentLimitsTest {
     @ParameterizedTest
     @CsvSource({"n3, 0", "n1, 3", "leader, 3"})
     void a_fault_on_a_node_without_clients_is_announced_to_hit_none(String target, int clients) {
-        Scenario scenario = checked(CALM + "clientNodes: [n1, n2]\nfaults: [{kind: pause, at: 1s, target: " + target + "}]");
+        Scenario scenario =
+                checked(CALM + "clientNodes: [n1, n2]\nfaults: [{kind: pause, at: 1s, target: " + target + "}]");
 
         assertThat(BlastRadius.of(scenario).clients()).isEqualTo(clients);
     }

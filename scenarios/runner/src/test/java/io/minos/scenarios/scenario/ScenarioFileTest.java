@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class ScenarioFileTest {
-    private static final String TOP = "name, description, cluster, workloads, duration, rate, concurrency, timeout,"
+    private static final String TOP = "name, description, cluster, workloads, duration, rate, concurrency, clientNodes, timeout,"
             + " arrivals, retry, compactEvery, checks, avoidKnownBugs, aged, heal, sweep, swept, sweepAt, leaks,"
             + " shapes, promises, limits, hypothesis, abort, blastRadius, seed, episodes, faults, storm, repeat,"
             + " repeatRate, parameters, simulation";
@@ -142,11 +142,11 @@ class ScenarioFileTest {
                 fault("{kind: kill, heal: reboot}", " kill has no parameter heal"),
                 fault("{kind: kill, target: []}", " a choice of targets needs at least one"),
                 fault("{kind: kill, target: [leader, [n1]]}", ".target[1] must be a plain value"),
-                Arguments.of(SMALL + "limits: {leader: 5s}\n", "f.yaml: limits.leader is not a field; there are withoutSuccess, newLeader, writesAgain, elsewhere, everywhereAfterHeal, errors, p50, p90, p95, p99, p999, throughput, after"),
+                Arguments.of(SMALL + "limits: {leader: 5s}\n", "f.yaml: limits.leader is not a field; there are withoutSuccess, newLeader, writesAgain, elsewhere, everywhereAfterHeal, errors, p50, p90, p95, p99, p999, throughput, reads, writes, window, after"),
                 Arguments.of(SMALL + "limits: {newLeader: 5}\n", "f.yaml: limits.newLeader must be a duration such as 500ms, 10s or 2m, not \"5\""),
                 Arguments.of(SMALL + "limits: {newLeader: 0s}\n", "f.yaml: limits.newLeader must be whole milliseconds, at least 1ms"),
                 Arguments.of(SMALL + "limits: {elsewhere: 1.5ms}\n", "f.yaml: limits.elsewhere must be whole milliseconds, at least 1ms"),
-                Arguments.of(SMALL + "limits: 10s\n", "f.yaml: limits must be a mapping with withoutSuccess, newLeader, writesAgain, elsewhere, everywhereAfterHeal, errors, p50, p90, p95, p99, p999, throughput, after"),
+                Arguments.of(SMALL + "limits: 10s\n", "f.yaml: limits must be a mapping with withoutSuccess, newLeader, writesAgain, elsewhere, everywhereAfterHeal, errors, p50, p90, p95, p99, p999, throughput, reads, writes, window, after"),
                 Arguments.of(SMALL + "checks: [set]\nlimits: {newLeader: 5s}\n", "f.yaml: limits need the check availability, which checks does not name"),
                 Arguments.of(SMALL + "checks: [{a: b}]\n", "f.yaml: checks[0] must be a plain value"),
                 Arguments.of(SMALL + "faults: {kind: kill}\n", "f.yaml: faults must be a list"),

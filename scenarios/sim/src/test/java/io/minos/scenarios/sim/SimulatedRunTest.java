@@ -133,7 +133,7 @@ class SimulatedRunTest {
         assertThat(generous.doubts()).isEmpty();
         assertThat(limited("{newLeader: 100ms}").violation()).hasValueSatisfying(violation -> {
             assertThat(violation.promise()).isEqualTo("availability");
-            assertThat(violation.detail()).contains("(kill of n", "there was no new leader for", "the limit newLeader is 100 ms");
+            assertThat(violation.detail()).contains("(kill of n", "there was no new leader;", "the limit newLeader is 100 ms");
         });
     }
 
