@@ -30,6 +30,7 @@ final class ShareTrial extends LimitTrial {
     private final long mostNanos;
     private final double usualRate;
 
+    private final Map<String, Double> usualRates;
     private final long size;
 
     /** Consecutive requests, and the sum of some weight over them. */
@@ -44,6 +45,7 @@ final class ShareTrial extends LimitTrial {
         share = isOfErrors ? bound : 1 - rank;
         mostNanos = Math.round(bound);
         usualRate = usual.perSecond(usual.arrivals());
+        usualRates = ratesOfNodes(usual);
         size = Math.max(
                 Math.max(REQUESTS_MIN, Math.round(usualRate * windowSeconds)),
                 share == 0 ? 0 : (long) Math.ceil(ALLOWED_MIN / share - ROUNDING));
@@ -148,8 +150,8 @@ final class ShareTrial extends LimitTrial {
      * gets until its next request.
      */
     private boolean holdsBack(Tally part, List<Request> counted) {
-        Map<String, Double> rates = ratesOfNodes(usual);
-        ratesOfNodes(part).forEach((node, rate) -> rates.merge(node, rate, Math::max));
+        Map<String, Double> rates = ratesOfNodes(part);
+        usualRates.forEach((node, rate) -> rates.merge(node, rate, Math::max));
         long[] thousandths = new long[counted.size()];
         Map<String, Long> nextArrivals = new HashMap<>();
         for (int i = counted.size() - 1; i >= 0; i--) {
