@@ -25,7 +25,6 @@ import io.minos.checker.workload.PlannedWorkloads;
 import io.minos.reports.finding.Baseline;
 import io.minos.reports.finding.RunFinding;
 import io.minos.reports.finding.RunFindings;
-import io.minos.reports.runs.Provenance;
 import io.minos.reports.text.CrashFiles;
 import io.minos.reports.text.NextCommands;
 import java.nio.file.Files;
@@ -120,7 +119,7 @@ public record RunFacts(Map<String, Object> run, String directory) {
     public Optional<String> shrink() {
         return Optional.of(Path.of(directory))
                 .filter(place -> Files.exists(place.resolve("scenario.yaml")) && !LongRunReports.isLongRun(place)
-                        && !new Provenance(run).isAttached())
+                        && text("attached", "").isEmpty())
                 .map(place -> NextCommands.of(run).line("shrink", place));
     }
 
