@@ -89,6 +89,11 @@ class ViolationHeadlineTest {
                     .as("the headline of %s; add it to headlines.txt", kind)
                     .matches("[A-Z][^:.]+: [^:]+\\.")
                     .doesNotStartWith("Violation:");
+            assertThat(Headline.of(violating(check, kind)).sentence())
+                    .matches(
+                            exhibit.isMissedLimit()
+                                    ? ".* The store missed its service limits\\."
+                                    : "[A-Z][^:.]+: [^:]+\\. The store violated .*");
         });
     }
 

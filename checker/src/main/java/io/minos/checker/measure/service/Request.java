@@ -6,7 +6,6 @@ import io.minos.checker.history.Event;
 import io.minos.checker.history.Operation;
 import io.minos.checker.measure.plan.ArrivalAccount;
 import io.minos.checker.rule.etcd.ApiErrors;
-import io.minos.checker.rule.etcd.AuthErrors;
 
 /**
  * A request of the load, as its user feels it: one point of a curve.
@@ -36,9 +35,7 @@ record Request(long arrivedNanos, long endNanos, Kind kind, Result result, Opera
         static Result of(Event.Type outcome, String error) {
             if (outcome == Event.Type.OK) return SUCCESS;
             if (outcome == Event.Type.INFO && error.isEmpty()) return OPEN;
-            return ServiceErrors.isCausedByRequest(error) || ApiErrors.contains(error) || AuthErrors.contains(error)
-                    ? REFUSAL
-                    : ERROR;
+            return ServiceErrors.isCausedByRequest(error) || ApiErrors.contains(error) ? REFUSAL : ERROR;
         }
     }
 

@@ -26,7 +26,7 @@ logs:
     # In an SQL database's log, or quoted by its client, FATAL ends only one session.
     # An entry of a harmless level only quotes the word.
     - kind: fatal
-      message: '^(?!\s*\{.*"(?:level|severity)": ?"(?i:trace|debug|info|warn))(?!(?>.*?\b(?:TRACE|DEBUG|INFO|level=(?:trace|debug|info))\b).*FATAL).*(?<!PSQLException: )\bFATAL\b(?!:  |.*\(SQLSTATE )'
+      message: '^(?!\s*\{.*"(?:level|severity)": ?"(?i:trace|debug|info|warn))(?!(?>.*?\b(?=(?:ERROR|TRACE|DEBUG|INFO|level=(?:trace|debug|info))\b))(?!ERROR).*FATAL).*(?<!PSQLException: )\bFATAL\b(?!:  |.*\(SQLSTATE )'
   crashReport: ['^panic: |^fatal error: |^Exception in thread|^Traceback |"level":"(?:panic|fatal)"| C \| |\bFATAL\b']
   noSpace: ['(?i)no.space|ENOSPC|space exceeded|disk (is )?full|quota exceeded']
   snapshotSaved: ['saved (a )?snapshot']

@@ -348,7 +348,10 @@ class NodeLogsTest {
                 "level=info msg=FATAL")) {
             assertThat(verdict("20 partition n1, 30 healed", line)).as(line).isEqualTo(Verdict.VALID);
         }
-        for (String line : List.of("{\"level\":\"FATAL\",\"msg\":\"no INFO file\"}", "FATAL unknown level=info")) {
+        for (String line : List.of(
+                "{\"level\":\"FATAL\",\"msg\":\"no INFO file\"}",
+                "FATAL unknown level=info",
+                "ERROR no INFO file: FATAL x")) {
             assertThat(verdict("20 partition n1, 30 healed", line)).as(line).isEqualTo(Verdict.INVALID);
         }
     }

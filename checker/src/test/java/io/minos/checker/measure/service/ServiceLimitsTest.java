@@ -381,6 +381,16 @@ class ServiceLimitsTest {
                 .allSatisfy(recovery -> assertThat(recovery.afterHealMillis()).isLessThan(40));
     }
 
+    @ParameterizedTest
+    @CsvSource({"invalid-token", "permission-denied"})
+    void a_store_that_locks_its_clients_out_has_errors_also_without_a_steady_state(String error) {
+        var input = new LoadHistory();
+        load(input, 1, 4000, 10, 5, 0);
+        for (long tick = 4001; tick < 8000; tick += 10) input.calls.add(new Call("n2", true, tick, tick + 5, error, 1));
+
+        assertThat(outcome(judge(input, "during.errors=1%"))).isEqualTo("errors");
+    }
+
     private static Judgement withHypothesis(LoadHistory input) {
         input.run
                 .put(Judge.HYPOTHESIS, "it recovers")
