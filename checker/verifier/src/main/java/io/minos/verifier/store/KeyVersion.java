@@ -1,5 +1,6 @@
 package io.minos.verifier.store;
 
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,23 @@ public record KeyVersion(
         long revision,
         int position,
         long operation) {
+    /** A search with lost writes looks versions up all the time, and hashing both entries would take half of it. */
+    @Override
+    public int hashCode() {
+        return 31 * position + key.hashCode();
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof KeyVersion that
+                && position == that.position
+                && revision == that.revision
+                && operation == that.operation
+                && key.equals(that.key)
+                && Objects.equals(entry, that.entry)
+                && Objects.equals(previous, that.previous);
+    }
+
     @Override
     public String toString() {
         return entry == null ? "the deletion of " + key : "the put of " + entry + " into " + key;
