@@ -53,6 +53,19 @@ class LauncherProcessTest {
     }
 
     @Test
+    void a_pass_of_another_tools_history_sets_up_no_data_binding() throws Exception {
+        Path file = Files.writeString(directory.resolve("history.edn"), CONTRADICTION.replace(":value 2", ":value 1"));
+        Path loaded = directory.resolve("loaded");
+
+        Process check = main(
+                        List.of("-Xlog:class+load:file=" + loaded), "check", file.toString(), "--model", "register")
+                .start();
+
+        assertThat(MadeUpCheckout.end(check).code()).isZero();
+        assertThat(Files.readAllLines(loaded)).isNotEmpty().noneMatch(line -> line.contains("BeanSerializerFactory"));
+    }
+
+    @Test
     void who_serves_pages_is_ended_by_a_signal_and_that_is_success() throws Exception {
         Process server = main(
                         List.of("-Dminos.launcher=" + ProcessHandle.current().pid()),

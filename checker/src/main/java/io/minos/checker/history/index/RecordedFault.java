@@ -2,9 +2,9 @@ package io.minos.checker.history.index;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
+import io.minos.checker.history.FactJson;
 import io.minos.checker.verdict.Judgement.FaultRecord;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -28,8 +28,6 @@ public final class RecordedFault {
 
     /** The field of a {@code fault-inject} event that says how long the fault was to last. */
     public static final String PLANNED_MILLIS = "forMillis";
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** How far a fault is. A heal that has failed is tried again, and the fault is unhealed if the last try fails. */
     public enum Stage {
@@ -92,7 +90,7 @@ public final class RecordedFault {
 
     static Map<String, Object> parameters(JsonNode injection) {
         JsonNode parameters = injection.path("parameters");
-        return parameters.isObject() ? JSON.convertValue(parameters, new TypeReference<>() {}) : Map.of();
+        return parameters.isObject() ? FactJson.MAPPER.convertValue(parameters, new TypeReference<>() {}) : Map.of();
     }
 
     void observe(Event event, JsonNode value) {

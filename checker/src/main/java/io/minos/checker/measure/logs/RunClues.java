@@ -1,10 +1,9 @@
 package io.minos.checker.measure.logs;
 
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minos.checker.history.Event;
+import io.minos.checker.history.FactJson;
 import io.minos.checker.history.History;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.CheckResult;
@@ -29,8 +28,6 @@ public final class RunClues {
 
     private static final int VIOLATIONS_MAX = 24;
     private static final int DUMPS_MAX = 2;
-    private static final ObjectMapper JSON =
-            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
     private record OfViolation(String check, String kind, String summary, List<Clue> clues) {
         OfViolation {
@@ -60,7 +57,7 @@ public final class RunClues {
                 .limit(VIOLATIONS_MAX)
                 .toList();
         if (all.stream().allMatch(one -> one.clues().isEmpty())) return;
-        run.put(FACT, JSON.convertValue(all, List.class));
+        run.put(FACT, FactJson.MAPPER.convertValue(all, List.class));
     }
 
     /** All crashes share a fingerprint, although each may be a finding. */
@@ -130,7 +127,7 @@ public final class RunClues {
     public static List<Clue> in(Map<String, Object> run, String check, Anomaly anomaly) {
         if (!(run.get(FACT) instanceof List<?> fact) || fact.stream().anyMatch(Objects::isNull)) return List.of();
         try {
-            return JSON.convertValue(fact, new TypeReference<List<OfViolation>>() {}).stream()
+            return FactJson.MAPPER.convertValue(fact, new TypeReference<List<OfViolation>>() {}).stream()
                     .filter(one -> one.check().equals(check) && one.kind().equals(anomaly.kind()))
                     // A long run puts the number of the segment before a summary.
                     .filter(one -> anomaly.crash() == null || anomaly.summary().endsWith(one.summary()))

@@ -1,10 +1,9 @@
 package io.minos.checker.measure.plan;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
+import io.minos.checker.history.FactJson;
 import io.minos.checker.history.History;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,11 +29,8 @@ public record ArrivalAccount(
     /** Shorter delays come with every start of a JVM. The history still has them, as stalls. */
     public static final long LATE_MILLIS_MIN = 100;
 
-    private static final ObjectMapper JSON =
-            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
-
     public void writeTo(ObjectNode rate) {
-        rate.set(FACT, JSON.valueToTree(this));
+        rate.set(FACT, FactJson.MAPPER.valueToTree(this));
     }
 
     /** Copies a history's account, if it has one, into the facts of its run. */
@@ -43,7 +39,7 @@ public record ArrivalAccount(
                 .map(Event::value)
                 .filter(rate -> rate != null && rate.path(FACT).isObject())
                 .findFirst()
-                .ifPresent(rate -> run.put(FACT, JSON.convertValue(rate.get(FACT), Map.class)));
+                .ifPresent(rate -> run.put(FACT, FactJson.MAPPER.convertValue(rate.get(FACT), Map.class)));
     }
 
     /** Returns the {@link #shortfalls} of the account in the facts of a run; none if they have no valid account. */
@@ -51,7 +47,9 @@ public record ArrivalAccount(
         try {
             return run.get(FACT) == null
                     ? List.of()
-                    : JSON.convertValue(run.get(FACT), ArrivalAccount.class).shortfalls();
+                    : FactJson.MAPPER
+                            .convertValue(run.get(FACT), ArrivalAccount.class)
+                            .shortfalls();
         } catch (IllegalArgumentException e) {
             return List.of();
         }

@@ -1,8 +1,7 @@
 package io.minos.checker.measure.plan;
 
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.minos.checker.history.FactJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Collections;
@@ -38,9 +37,6 @@ public record PlanAccount(
     public static final String FACT = "planAccount";
 
     private static final int STRETCHES_MAX = 3;
-    private static final ObjectMapper JSON =
-            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
-
     /** More than was planned does not count, so that one part of a sum cannot make up for another. */
     public record Tally(long planned, long happened) {
 
@@ -73,7 +69,8 @@ public record PlanAccount(
     /** Reads the facts of a run. Older runs and other tools' histories have no such record. */
     public static Optional<PlanAccount> in(Map<String, Object> run) {
         try {
-            return Optional.ofNullable(run.get(FACT)).map(fact -> JSON.convertValue(fact, PlanAccount.class));
+            return Optional.ofNullable(run.get(FACT))
+                    .map(fact -> FactJson.MAPPER.convertValue(fact, PlanAccount.class));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
@@ -82,7 +79,10 @@ public record PlanAccount(
     /** Adds {@link #FACT} as it would be read from a file. */
     public void addTo(Map<String, Object> run) {
         try {
-            run.put(FACT, JSON.readValue(JSON.writeValueAsString(this), new TypeReference<Map<String, Object>>() {}));
+            run.put(
+                    FACT,
+                    FactJson.MAPPER.readValue(
+                            FactJson.MAPPER.writeValueAsString(this), new TypeReference<Map<String, Object>>() {}));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

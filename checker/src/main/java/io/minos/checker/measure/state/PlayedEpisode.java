@@ -1,10 +1,9 @@
 package io.minos.checker.measure.state;
 
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.Event;
+import io.minos.checker.history.FactJson;
 import io.minos.checker.history.History;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -35,9 +34,6 @@ public record PlayedEpisode(
     public static final String EVENT = "episode";
     /** The fact of a run that lists its episodes. */
     public static final String FACT = "episodes";
-
-    private static final ObjectMapper JSON =
-            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
     /** A node has shown the sign of a state. */
     public record Sighting(String state, String node, String sign, long nanos) {
@@ -71,8 +67,8 @@ public record PlayedEpisode(
                                 .sum()
                         / 1_000_000;
         try {
-            facts.putAll(JSON.readValue(
-                    JSON.writeValueAsString(Map.of(FACT, all, "durationMillis", millis)),
+            facts.putAll(FactJson.MAPPER.readValue(
+                    FactJson.MAPPER.writeValueAsString(Map.of(FACT, all, "durationMillis", millis)),
                     new TypeReference<Map<String, Object>>() {}));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -81,8 +77,9 @@ public record PlayedEpisode(
 
     /** Another program's history may have events of the same name, which are no episodes. */
     private static List<PlayedEpisode> read(Object values) {
+        if (values instanceof List<?> list && list.isEmpty()) return List.of();
         try {
-            return JSON.convertValue(values, new TypeReference<List<PlayedEpisode>>() {}).stream()
+            return FactJson.MAPPER.convertValue(values, new TypeReference<List<PlayedEpisode>>() {}).stream()
                     .filter(Objects::nonNull)
                     .toList();
         } catch (IllegalArgumentException e) {
@@ -91,6 +88,6 @@ public record PlayedEpisode(
     }
 
     public ObjectNode json() {
-        return JSON.valueToTree(this);
+        return FactJson.MAPPER.valueToTree(this);
     }
 }

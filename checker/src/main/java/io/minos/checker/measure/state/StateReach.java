@@ -1,9 +1,9 @@
 package io.minos.checker.measure.state;
 
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.minos.checker.check.profile.StateSign;
 import io.minos.checker.check.profile.StoreProfile;
+import io.minos.checker.history.FactJson;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.index.EventIndex;
@@ -32,8 +32,6 @@ public record StateReach(int visits, Map<String, Integer> overlaps, List<String>
     /** The fact of a run that has the reach of each state, by its name. */
     public static final String FACT = "states";
 
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     public StateReach {
         overlaps = new TreeMap<>(overlaps);
         settings = List.copyOf(settings);
@@ -45,13 +43,14 @@ public record StateReach(int visits, Map<String, Integer> overlaps, List<String>
 
     /** Returns the value of {@link #FACT}, as it would be read from a file. */
     public static Object fact(History history, Map<String, Supplier<Stream<String>>> logs) {
-        return JSON.convertValue(of(history, logs), Map.class);
+        return FactJson.MAPPER.convertValue(of(history, logs), Map.class);
     }
 
     /** Reads the facts of a run. An older run has no states, and neither has one whose fact is damaged. */
     public static Map<String, StateReach> in(Map<String, Object> run) {
         try {
-            return JSON.convertValue(run.getOrDefault(FACT, Map.of()), new TypeReference<Map<String, StateReach>>() {});
+            return FactJson.MAPPER.convertValue(
+                    run.getOrDefault(FACT, Map.of()), new TypeReference<Map<String, StateReach>>() {});
         } catch (IllegalArgumentException e) {
             return Map.of();
         }
