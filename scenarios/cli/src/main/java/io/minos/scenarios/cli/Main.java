@@ -100,6 +100,7 @@ public final class Main implements Runnable {
         Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT); // figures and names are the same everywhere, those of the libraries too
         System.setProperty("picocli.converters.excludes", "java\\.sql\\..*");
         System.setProperty("picocli.disable.closures", "true"); // It would search all jars for Groovy.
+        System.setProperty("io.grpc.netty.shaded.io.netty.jfr.enabled", "false"); // It would load the flight recorder.
     }
 
     /** Who reads a pipe may have had enough; who reads a file later takes it for whole. */
@@ -138,7 +139,7 @@ public final class Main implements Runnable {
     /** Builds only the command that is named, since reading the options of all takes longer than a small check. */
     private static CommandLine commandLine(String[] args) {
         for (Class<?> type : Main.class.getAnnotation(Command.class).subcommands()) {
-            if (args.length > 0 && type != Overview.class
+            if (args.length > 0 && type.getSimpleName().regionMatches(true, 0, args[0], 0, 3)
                     && type.getAnnotation(Command.class).name().equals(args[0])) {
                 return new CommandLine(CommandSpec.create().name("minos")).addSubcommand(type);
             }

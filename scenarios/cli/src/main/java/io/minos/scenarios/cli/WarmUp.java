@@ -38,6 +38,8 @@ final class WarmUp {
         PrintWriter out = Console.on(System.out);
         checks(directory, out);
         Main.execute(new String[] {"run", "--help"}, out, out);
+        Main.execute(new String[] {"scenarios"}, out, out);
+        Main.execute(new String[] {"targets"}, out, out);
         Main.execute(new String[] {"run", "--target", "etcd", "--dry-run"}, out, out);
         Main.main(new String[] {
             "run",

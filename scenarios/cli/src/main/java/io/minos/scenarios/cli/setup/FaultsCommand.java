@@ -3,6 +3,7 @@ package io.minos.scenarios.cli.setup;
 import io.minos.format.Typos;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.Parameter;
+import io.minos.nemesis.threads.Daemons;
 import io.minos.scenarios.cli.common.Subcommand;
 import io.minos.scenarios.launch.IoPointLearning;
 import io.minos.scenarios.launch.RunPlanner;
@@ -114,6 +115,12 @@ public final class FaultsCommand extends Subcommand {
     private static String all() {
         Map<String, List<FaultKind>> byHeading = Stream.of(FaultKind.values())
                 .collect(Collectors.groupingBy(FaultKind::heading, LinkedHashMap::new, Collectors.toList()));
+        // The canaries mostly wait for their processes, and remember what they have found.
+        Daemons.runSideBySide(
+                "canary",
+                Stream.of(FaultKind.values())
+                        .<Runnable>map(kind -> () -> remark(kind))
+                        .toList());
         TextTable table = table();
         byHeading.forEach((heading, kinds) -> {
             table.addRowValues(heading);
