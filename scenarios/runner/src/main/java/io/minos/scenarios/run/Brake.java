@@ -3,6 +3,9 @@ package io.minos.scenarios.run;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
+import io.minos.nemesis.threads.Deadline;
+import io.minos.scenarios.cluster.node.NodeInspection;
+import io.minos.scenarios.logs.LogGrowth;
 import io.minos.scenarios.run.load.AbortWatch;
 import io.minos.scenarios.run.schedule.FaultScheduler;
 import io.minos.scenarios.scenario.section.Abort;
@@ -12,9 +15,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends an experiment that has gone too far, whose heal command has failed, or whose cluster has died or lost a member
- * that Minos did not hit. It heals at once, whatever the load still waits for, and says so. For the thread of the load,
- * which begins now.
+ * Ends an experiment that has gone too far, whose heal command has failed, or whose cluster has died, floods a log
+ * or has lost a member that Minos did not hit. It heals at once, whatever the load still waits for, and says so. For the
+ * thread of the load, which begins now.
  */
 final class Brake {
     /** How long a majority must have been dead, with no fault whose heal would restart it. */
@@ -25,6 +28,8 @@ final class Brake {
     private final RunContext run;
     private final FaultScheduler schedule;
     private final AbortWatch watch;
+    private final LogGrowth logs = new LogGrowth();
+    private Deadline nextLogLook = Deadline.after(Duration.ZERO);
     private boolean pulled;
     private long lookedNanos = System.nanoTime();
     private long aliveNanos = lookedNanos;
@@ -43,6 +48,7 @@ final class Brake {
                 ? Optional.empty()
                 : run.tooFar(watch)
                         .or(this::died)
+                        .or(this::floodsLog)
                         .or(this::healFailed)
                         .or(run.gate()::abortReason)
                         .or(() -> run.isAborted() ? Optional.of("Minos was interrupted") : Optional.empty());
@@ -67,6 +73,14 @@ final class Brake {
         return run.notices.hasFailedCommand()
                 ? Optional.of("a heal command failed, or its fault still shows")
                 : Optional.empty();
+    }
+
+    private Optional<String> floodsLog() {
+        if (!nextLogLook.hasPassed()) return Optional.empty();
+        nextLogLook = Deadline.after(Duration.ofSeconds(1));
+        return run.cluster.capability(NodeInspection.class).map(NodeInspection::runningNodes).orElse(List.of()).stream()
+                .flatMap(node -> logs.excess(node.name(), node.log()).stream())
+                .findFirst();
     }
 
     private Optional<String> died() {
