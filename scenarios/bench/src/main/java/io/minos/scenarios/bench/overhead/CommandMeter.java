@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -55,6 +56,31 @@ record CommandMeter(Path scratch, Duration timeout) {
             }
             return (after - before) / 1e9;
         }
+    }
+
+    /** The processor seconds of a launcher's JVM, and those of all processes that this JVM has started. */
+    record Shares(double jvm, double others) {}
+
+    /** Samples the processes ten times a second, so it misses the shortest ones. */
+    Shares processorSeconds(List<String> command) throws IOException, InterruptedException {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        Map<Long, Long> own = new HashMap<>();
+        Map<Long, Long> others = new HashMap<>();
+        try (BenchProcess launcher = start(command, Map.of())) {
+            Process process = launcher.process();
+            while (System.nanoTime() < deadline && !process.waitFor(10L * POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+                for (ProcessHandle jvm : process.children().toList()) {
+                    own.merge(jvm.pid(), processorNanos(List.of(jvm)), Math::max);
+                    jvm.descendants().forEach(one -> others.merge(one.pid(), processorNanos(List.of(one)), Math::max));
+                }
+            }
+            awaitVerdict(launcher, command);
+        }
+        return new Shares(sumOfSeconds(own), sumOfSeconds(others));
+    }
+
+    private static double sumOfSeconds(Map<Long, Long> nanos) {
+        return nanos.values().stream().mapToLong(Long::longValue).sum() / 1e9;
     }
 
     /** Returns the most bytes that any full collection of a command's JVM has left. */

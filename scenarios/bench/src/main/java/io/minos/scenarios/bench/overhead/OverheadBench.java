@@ -1,5 +1,6 @@
 package io.minos.scenarios.bench.overhead;
 
+import io.minos.checker.judge.Judge;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.nemesis.process.JavaCommand;
 import io.minos.reports.Reports;
@@ -29,6 +30,21 @@ public final class OverheadBench {
             {:process 0, :type :ok, :f :write, :value 1}
             {:process 1, :type :ok, :f :read, :value 1}
             """;
+
+    /** Keeps one node busy. A fault that it has does nothing during the load, but puts the node under its mechanism. */
+    private static final String BUSY_NODE = """
+            name: busy-node
+            cluster: {nodes: 1}
+            workloads: [{kind: register}]
+            checks: [recovery]
+            rate: max
+            duration: 8s
+            faults: [%s]
+            """;
+
+    private static final String RECORDED = "{kind: power-cut, at: 7900ms, for: 100ms}";
+    private static final String TRACED =
+            "{kind: io-point, at: 1ms, for: 8s, optional: true, parameters: {call: rename, count: 1000000}}";
 
     /** @param detail the figures of which the value is the ratio */
     private record Sample(double value, String detail) {}
@@ -69,20 +85,63 @@ public final class OverheadBench {
                         meter.seconds(List.of(launcher, "check", tiny.toString(), "--model", "register")),
                         meter.seconds(emptyJvm),
                         ""));
+        for (String command : List.of("scenarios", "faults", "targets", "run --dry-run")) {
+            measure(
+                    "minos " + command + ", over the start of an empty JVM",
+                    rounds,
+                    launcher -> ratio(
+                            meter.seconds(Stream.concat(Stream.of(launcher), Stream.of(command.split(" ")))
+                                    .toList()),
+                            meter.seconds(emptyJvm),
+                            ""));
+        }
         measure(
                 "Command to verdict, over a short load",
                 rounds,
                 launcher -> ratio(
-                        meter.seconds(smoke(launcher, shortRun, "--time-limit", SHORT_LOAD_SECONDS + "s")),
+                        meter.seconds(
+                                runCommand(launcher, "smoke", shortRun, "--time-limit", SHORT_LOAD_SECONDS + "s")),
                         SHORT_LOAD_SECONDS,
                         ""));
         measure("Processor time to judge and report, over a load at rate max", rounds, this::judging);
         measure("Peak heap while judging and reporting, in KB for each operation", 1, this::heap);
+        measure("Processor time of Minos over that of one node, in a short run at rate max", rounds, launcher -> {
+            CommandMeter.Shares seconds = meter.processorSeconds(busyNode(launcher, ""));
+            return ratio(seconds.jvm(), seconds.others(), "");
+        });
+        measure(
+                "Throughput of a node under the recorder, over that of a bare node",
+                rounds,
+                launcher -> throughputWith(launcher, RECORDED));
+        measure(
+                "Throughput of a node under the tracer, over that of a bare node",
+                rounds,
+                launcher -> throughputWith(launcher, TRACED));
+    }
+
+    private Sample throughputWith(String launcher, String fault) throws IOException, InterruptedException {
+        double bare = throughput(launcher, "");
+        double hindered = throughput(launcher, fault);
+        return new Sample(
+                hindered / bare, String.format(Locale.ROOT, "%,.0f over %,.0f operations a second", hindered, bare));
+    }
+
+    private double throughput(String launcher, String fault) throws IOException, InterruptedException {
+        meter.seconds(busyNode(launcher, fault));
+        if (JudgementFile.read(shortRun.resolve(Reports.RESULT)).run().get(Judge.RATE_REACHED) instanceof Number rate) {
+            return rate.doubleValue();
+        }
+        throw new IOException("the load of " + shortRun + " did not end, so its throughput is not known");
+    }
+
+    private List<String> busyNode(String launcher, String fault) throws IOException {
+        Path file = Files.writeString(scratch.resolve("busy-node.yaml"), BUSY_NODE.formatted(fault));
+        return runCommand(launcher, file.toString(), shortRun);
     }
 
     private Sample judging(String launcher) throws IOException, InterruptedException {
         double seconds = meter.secondsToJudge(
-                smoke(launcher, fullRun, "--rate", "max", "--time-limit", load.toMillis() + "ms"),
+                runCommand(launcher, "smoke", fullRun, "--rate", "max", "--time-limit", load.toMillis() + "ms"),
                 fullRun.resolve(Reports.HISTORY));
         return ratio(
                 seconds, load.toMillis() / 1e3, String.format(Locale.ROOT, ", %,d operations", operations(fullRun)));
@@ -128,13 +187,14 @@ public final class OverheadBench {
         return new Sample(seconds / over, String.format(Locale.ROOT, "%.3g s over %.3g s%s", seconds, over, more));
     }
 
-    private List<String> smoke(String launcher, Path directory, String... options) throws IOException {
+    private List<String> runCommand(String launcher, String scenario, Path directory, String... options)
+            throws IOException {
         FileTrees.delete(directory);
         return Stream.concat(
                         Stream.of(
                                 launcher,
                                 "run",
-                                "smoke",
+                                scenario,
                                 "--target",
                                 target,
                                 "--seed",

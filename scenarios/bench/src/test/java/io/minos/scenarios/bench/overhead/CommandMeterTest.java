@@ -27,6 +27,16 @@ class CommandMeterTest {
     }
 
     @Test
+    void the_processor_time_of_a_launchers_child_is_kept_apart_from_that_of_its_descendants() throws Exception {
+        String node = "1 while (times)[0] < 0.3; sleep 1";
+
+        CommandMeter.Shares seconds =
+                meter().processorSeconds(List.of("sh", "-c", "sh -c \"perl -e '" + node + "'; true\"; true"));
+
+        assertThat(seconds.others()).isGreaterThan(0.2).isGreaterThan(seconds.jvm());
+    }
+
+    @Test
     void a_command_without_a_verdict_is_not_measured() {
         assertThatThrownBy(() -> meter().seconds(List.of("sh", "-c", "echo no such store; exit 254")))
                 .hasMessageEndingWith("gave no verdict; it ended with exit code 254: no such store");
