@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * Decides when a node that exits whenever it is started is dead for good. A node that runs may only be slow, and has
- * all of {@link RecoveryCheck#BOUND}. The runner and the check share this rule, so a run never stops waiting before
+ * all of its time to recover. The runner and the check share this rule, so a run never stops waiting before
  * the check can decide.
  */
 public final class CrashLoop {

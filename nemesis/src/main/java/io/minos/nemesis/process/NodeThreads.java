@@ -24,6 +24,10 @@ public record NodeThreads(Host host, List<Long> pids) {
     private static final String PROCESSES = "for pid; do cat /proc/$pid/stat; done 2>/dev/null; exit 0";
     private static final String SWITCHES =
             "for pid; do grep -H ctxt_switches /proc/$pid/task/*/status; done 2>/dev/null; exit 0";
+    private static final String WAITS = "for pid; do grep -H . /proc/$pid/task/*/schedstat; done 2>/dev/null; exit 0";
+    /** The fields are the nanoseconds on a processor, those on a run queue, and the number of turns (sched-stats). */
+    private static final Pattern WAIT = Pattern.compile("/proc/\\d+/task/(\\d+)/schedstat:\\d+ (\\d+) [1-9]\\d*");
+
     private static final Pattern SWITCH_COUNT = Pattern.compile("/proc/\\d+/task/(\\d+)/status:\\w+:\\s*(\\d+)");
     /** The fields are id, name, state, ten others, user time and system time. */
     private static final Pattern STAT = Pattern.compile("(\\d+) \\((.*)\\) (\\S)(?: \\S+){10} (\\d+) (\\d+) [^)]*");
@@ -69,6 +73,17 @@ public record NodeThreads(Host host, List<Long> pids) {
                 .filter(Matcher::matches)
                 .collect(Collectors.toMap(
                         count -> Long.valueOf(count.group(1)), count -> Long.valueOf(count.group(2)), Long::sum));
+    }
+
+    /** Returns how long each thread has waited for a processor, by its id; nothing if the kernel does not count that. */
+    public Map<Long, Duration> waits() throws IOException {
+        return lines(WAITS)
+                .map(WAIT::matcher)
+                .filter(Matcher::matches)
+                .collect(Collectors.toMap(
+                        wait -> Long.valueOf(wait.group(1)),
+                        wait -> Duration.ofNanos(Long.parseLong(wait.group(2))),
+                        (first, second) -> second));
     }
 
     /** Returns the processor time of all threads, also of those that have ended. */

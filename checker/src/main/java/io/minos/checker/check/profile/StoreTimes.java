@@ -9,7 +9,13 @@ import java.util.Optional;
 
 /** How long a store takes for its own work: the section {@code time} of a profile. */
 public record StoreTimes(
-        Duration start, Optional<Duration> electionTimeout, String electionTimeoutFlag, Optional<Duration> catchUp) {
+        Duration start,
+        Optional<Duration> electionTimeout,
+        String electionTimeoutFlag,
+        Optional<Duration> catchUp,
+        Duration recovery) {
+    public static final Duration USUAL_RECOVERY = Duration.ofSeconds(60);
+
     static final Section<StoreTimes> SECTION = new Section<>("time", StoreTimes::read);
     private static final Key<Duration> START = SECTION.key(
                     "start",
@@ -35,7 +41,16 @@ public record StoreTimes(
                             + " longer partial outage is a violation.")
             .byDefault("three times `electionTimeout`, and at least `3s`");
 
+    /** The floor leaves room for an election and a few requests that time out. */
+    private static final Key<Duration> RECOVERY = SECTION.key(
+                    "recovery",
+                    Types.duration(Duration.ofSeconds(10), Duration.ofMinutes(5)),
+                    "Once every fault is healed, every node must serve again within this time. A run waits so long for a"
+                            + " cluster that hangs.")
+            .orElse(USUAL_RECOVERY);
+
     private static StoreTimes read(Mapping time) {
-        return new StoreTimes(time.get(START), time.find(ELECTION_TIMEOUT), time.get(FLAG), time.find(CATCH_UP));
+        return new StoreTimes(
+                time.get(START), time.find(ELECTION_TIMEOUT), time.get(FLAG), time.find(CATCH_UP), time.get(RECOVERY));
     }
 }

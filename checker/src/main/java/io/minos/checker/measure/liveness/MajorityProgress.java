@@ -94,17 +94,19 @@ final class MajorityProgress {
                         Duration.ofNanos(last.invokedNanos() - own.get(0).invokedNanos());
                 String what = node + (reads ? " answered no read" : " accepted no write") + " for " + length.toSeconds()
                         + " s, although " + names + " were healed and are a majority";
-                if (length.compareTo(RecoveryCheck.BOUND) < 0) {
+                if (length.compareTo(RecoveryCheck.bound(history)) < 0) {
                     ruling.suspect(what + ", which is too short to call it permanent");
                     continue;
                 }
-                ruling.anomaly(new Anomaly(
+                Anomaly found = new Anomaly(
                                 STUCK_MAJORITY,
                                 what + " (last error: " + last.errorInWords() + ").",
                                 null,
                                 List.of(own.get(0).index(), last.index()),
                                 List.of(own.get(0).describe() + ".", last.describe() + "."))
-                        .at(List.of(node)));
+                        .at(List.of(node));
+                Starvation.of(history, own.getFirst().invokedNanos(), last.invokedNanos())
+                        .report(found, ruling);
                 return "";
             }
         }

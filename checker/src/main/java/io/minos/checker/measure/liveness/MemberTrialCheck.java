@@ -59,17 +59,23 @@ final class MemberTrialCheck {
                 : "";
     }
 
-    private static boolean isPermanent(MemberTrial trial) {
-        return trial.waited().compareTo(RecoveryCheck.BOUND) >= 0;
+    private boolean isPermanent(MemberTrial trial) {
+        return trial.waited().compareTo(RecoveryCheck.bound(history)) >= 0;
     }
 
-    private static void judgeWholeCluster(MemberTrial trial, Ruling ruling) {
+    /** No trial follows one that has failed for the whole bound. */
+    private Starvation starvation(MemberTrial failed) {
+        return Starvation.before(history, history.notes(MemberTrial.EVENT).getLast(), failed.waited());
+    }
+
+    private void judgeWholeCluster(MemberTrial trial, Ruling ruling) {
         String outage = "committed no write for " + trial.waited().toSeconds() + " s after Minos had paused and resumed"
                 + " a minority of its nodes, to show that the others have recovered (last error: " + trial.error()
                 + ")";
         if (isPermanent(trial)) {
-            ruling.anomaly(new Anomaly("no-writes", "The cluster " + outage + ".", null, List.of(), List.of())
-                    .at(trial.majority()));
+            Anomaly found = new Anomaly("no-writes", "The cluster " + outage + ".", null, List.of(), List.of())
+                    .at(trial.majority());
+            starvation(trial).report(found, ruling);
         } else {
             ruling.doubt("the cluster " + outage);
         }
@@ -90,13 +96,14 @@ final class MemberTrialCheck {
                             + String.join(", ", trial.paused())
                             + " or without its leader. If it may need all its nodes even so,"
                             + " put guarantees: {availableWith: all} into its profile.";
-            ruling.anomaly(new Anomaly(
+            Anomaly found = new Anomaly(
                             RecoveryCheck.NEVER_CATCHES_UP,
                             "After the last fault was healed, " + blame + ": " + outage + "." + basis,
                             null,
                             List.of(),
                             List.of())
-                    .at(suspects.isEmpty() ? trial.majority() : suspects));
+                    .at(suspects.isEmpty() ? trial.majority() : suspects);
+            starvation(trial).report(found, ruling);
         } else {
             ruling.suspect(outage + ", so either " + blame + ", or the store needs " + String.join(", ", trial.paused())
                     + "; put guarantees: {availableWith: majority} or {availableWith: all} into its profile");

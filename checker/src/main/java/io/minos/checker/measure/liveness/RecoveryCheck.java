@@ -9,6 +9,7 @@ import io.minos.checker.check.facts.FinalReads;
 import io.minos.checker.check.facts.RunOrigin;
 import io.minos.checker.check.facts.ServiceErrors;
 import io.minos.checker.check.facts.Told;
+import io.minos.checker.check.profile.StoreProfile;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.CustomAction;
 import io.minos.checker.history.Event;
@@ -48,8 +49,6 @@ import java.util.stream.Stream;
  */
 public final class RecoveryCheck implements Check {
     public static final String NAME = "recovery";
-    /** How long requests must have failed, with no fault in force, before the outage counts as permanent. */
-    public static final Duration BOUND = Duration.ofSeconds(60);
     /** A full store is right to refuse writes, and {@link Quota} judges when it must stop. */
     private static final String NO_SPACE = "no-space";
 
@@ -69,6 +68,14 @@ public final class RecoveryCheck implements Check {
     private record Outage(Operation first, Operation last) {
         long nanos() {
             return last.invokedNanos() - first.invokedNanos();
+        }
+
+        boolean exceedsBound(History history) {
+            return nanos() >= bound(history).toNanos();
+        }
+
+        Starvation starvation(History history) {
+            return Starvation.of(history, first.invokedNanos(), last.invokedNanos());
         }
 
         Anomaly anomaly(String kind, String summary) {
@@ -116,6 +123,11 @@ public final class RecoveryCheck implements Check {
     /** @param logs each node's log, line by line, which shows why a node stays down */
     public RecoveryCheck(Map<String, Supplier<Stream<String>>> logs) {
         this.logs = logs;
+    }
+
+    /** Returns how long requests must have failed, with no fault in force, before the outage counts as permanent. */
+    static Duration bound(History history) {
+        return StoreProfile.of(history).time().recovery();
     }
 
     @Override
@@ -169,7 +181,7 @@ public final class RecoveryCheck implements Check {
     private static Ruling ruling(History history) {
         return new Ruling(
                 NAME,
-                "Within " + BOUND.toSeconds() + " s after the last fault is healed, every node accepts"
+                "Within " + bound(history).toSeconds() + " s after the last fault is healed, every node accepts"
                         + " writes and answers reads.",
                 history);
     }
@@ -183,7 +195,7 @@ public final class RecoveryCheck implements Check {
                 .filter(operation -> operation.invokedNanos() >= healed && needsQuorum(operation))
                 .toList();
         String when = healed == 0 ? "although no fault was injected" : "after the last fault was healed";
-        List<Operation> others = unhealed.isEmpty() ? withoutStuckKeys(since, when, ruling) : since;
+        List<Operation> others = unhealed.isEmpty() ? withoutStuckKeys(history, since, when, ruling) : since;
         Map<String, List<Operation>> subjects = new LinkedHashMap<>();
         subjects.put("", others.stream().filter(Service.WRITES::includes).toList());
         for (String name : events.header().nodes()) {
@@ -203,11 +215,10 @@ public final class RecoveryCheck implements Check {
         Function<String, CrashLog> crashLogs = CrashLog.byNode(history, logs);
         String majorities = MajorityProgress.check(history, ruling) + new MemberTrialCheck(history).check(ruling);
         subjects.forEach((node, requests) -> outage(requests).ifPresent(outage -> {
-            if (node.isEmpty()
-                    && !isOfEveryNode(outage, requests, events.header().nodes(), majorityLoops)) {
+            if (node.isEmpty() && !isOfEveryNode(history, outage, requests, majorityLoops)) {
                 // Minos probes only the nodes that are still down, and each of them is judged by itself.
                 if (requests.stream().noneMatch(Operation::ok)
-                        || (outage.nanos() >= BOUND.toNanos() && !isProbe(outage.last()))) {
+                        || (outage.exceedsBound(history) && !isProbe(outage.last()))) {
                     ruling.doubt(unhealed.orElse("no write succeeded in the end, " + when
                             + ", and not every node was asked for long enough to call that permanent"));
                 }
@@ -220,7 +231,7 @@ public final class RecoveryCheck implements Check {
                     : majorityLoops
                             ? lostQuorum(looping.size(), events.header().nodes().size())
                             : "";
-            if ((outage.nanos() >= BOUND.toNanos() || !cause.isEmpty()) && unhealed.isEmpty()) {
+            if ((outage.exceedsBound(history) || !cause.isEmpty()) && unhealed.isEmpty()) {
                 down.add(node);
                 List<String> blamed = majorityLoops && !looping.contains(node)
                         ? looping.stream().sorted().toList()
@@ -233,24 +244,26 @@ public final class RecoveryCheck implements Check {
                         node.isEmpty() ? "no-writes" : "node-down",
                         what + ", and did not recover" + cause + outage.ending()
                                 + quoted.map(RecoveryCheck::quotation).orElse(""));
-                ruling.anomaly(titled(withCrash(anomaly.at(blamed), quoted, history, crashLogs), outage, history));
-            } else if (requests.stream().noneMatch(Operation::ok) || outage.nanos() >= BOUND.toNanos()) {
+                Anomaly found = titled(withCrash(anomaly.at(blamed), quoted, history, crashLogs), outage, history);
+                Starvation starvation = cause.isEmpty() ? outage.starvation(history) : Starvation.NONE;
+                starvation.report(found, ruling);
+            } else if (requests.stream().noneMatch(Operation::ok) || outage.exceedsBound(history)) {
                 ruling.doubt(unhealed.orElse("no request to " + node + " succeeded " + when
                         + ", and the history ends too soon to call that permanent"));
             }
         }));
         if (unhealed.isEmpty() && RunOrigin.of(history) != RunOrigin.FOREIGN) {
-            long finalIndex = history.phaseIndex("final").orElse(Long.MAX_VALUE);
+
             subjects.forEach((node, requests) -> {
                 if (node.isEmpty() || down.contains(node)) return;
-                if (!down.contains("")) checkPartialOutage(Service.WRITES, node, requests, finalIndex, when, ruling);
-                checkPartialOutage(Service.READS, node, requests, finalIndex, when, ruling);
+                if (!down.contains("")) checkPartialOutage(history, Service.WRITES, node, requests, when, ruling);
+                checkPartialOutage(history, Service.READS, node, requests, when, ruling);
                 if (!ruling.hasAnomalies() && requests.stream().anyMatch(Operation::ok)) {
-                    UnreadableData.check(node, history.operations(), when, ruling);
+                    UnreadableData.check(history, node, when, ruling);
                 }
             });
         }
-        checkPassingOutages(history, ruling);
+        if (down.isEmpty()) checkPassingOutages(history, ruling);
         if (EmptiedNodes.of(history).keySet().stream()
                 .anyMatch(node -> since.stream()
                         .noneMatch(one -> one.ok() && node.equals(one.node()) && Service.WRITES.includes(one)))) {
@@ -337,12 +350,12 @@ public final class RecoveryCheck implements Check {
     }
 
     /** Returns whether every node has failed writes in this outage, and for the whole bound unless none can recover. */
-    private static boolean isOfEveryNode(Outage outage, List<Operation> writes, List<String> nodes, boolean hopeless) {
-        return nodes.stream()
+    private static boolean isOfEveryNode(History history, Outage outage, List<Operation> writes, boolean hopeless) {
+        return EventIndex.of(history).header().nodes().stream()
                 .allMatch(node -> outage(writes.stream()
                                 .filter(write -> write.index() >= outage.first().index() && node.equals(write.node()))
                                 .toList())
-                        .filter(own -> hopeless || own.nanos() >= BOUND.toNanos())
+                        .filter(own -> hopeless || own.exceedsBound(history))
                         .isPresent());
     }
 
@@ -350,7 +363,8 @@ public final class RecoveryCheck implements Check {
      * Reports the keys on which a node failed its probes for the whole bound, while it served other keys. Returns the
      * requests that touch none of them.
      */
-    private static List<Operation> withoutStuckKeys(List<Operation> since, String when, Ruling ruling) {
+    private static List<Operation> withoutStuckKeys(
+            History history, List<Operation> since, String when, Ruling ruling) {
         Set<String> stuck = new HashSet<>();
         Set<List<String>> probed = new LinkedHashSet<>();
         since.stream()
@@ -368,7 +382,7 @@ public final class RecoveryCheck implements Check {
             for (Service service : Service.values()) {
                 Predicate<Operation> own = one -> node.equals(one.node()) && service.includes(one);
                 outage(byKey.get(key).stream().filter(own).toList())
-                        .filter(outage -> outage.nanos() >= BOUND.toNanos())
+                        .filter(outage -> outage.exceedsBound(history))
                         .ifPresent(outage -> since.stream()
                                 .filter(own)
                                 .filter(one -> one.ok()
@@ -379,11 +393,13 @@ public final class RecoveryCheck implements Check {
                                 .filter(served -> stuck.add(key))
                                 .ifPresent(served -> {
                                     List<Operation> shown = List.of(outage.first(), served, outage.last());
-                                    ruling.anomaly(new Anomaly(
+                                    Anomaly found = new Anomaly(
                                                     STUCK_KEY,
                                                     node + " " + service.missing + " of the key " + key
-                                                            + " for " + outage.nanos() / 1_000_000_000 + " s " + when
-                                                            + ", while it served other keys" + outage.ending(),
+                                                            + " for " + outage.nanos() / 1_000_000_000
+                                                            + " s " + when
+                                                            + ", while it served other keys"
+                                                            + outage.ending(),
                                                     key,
                                                     shown.stream()
                                                             .map(Operation::index)
@@ -391,7 +407,8 @@ public final class RecoveryCheck implements Check {
                                                     shown.stream()
                                                             .map(one -> one.describe() + ".")
                                                             .toList())
-                                            .at(node));
+                                            .at(node);
+                                    outage.starvation(history).report(found, ruling);
                                 }));
             }
         }
@@ -427,7 +444,7 @@ public final class RecoveryCheck implements Check {
                     .reduce((earlier, later) -> later)
                     .ifPresent(write -> {
                         stuck.add(node);
-                        ruling.anomaly(new Anomaly(
+                        Anomaly found = new Anomaly(
                                         NEVER_CATCHES_UP,
                                         node + " ran for " + waited.toSeconds()
                                                 + " s with no other fault in force, and "
@@ -440,7 +457,8 @@ public final class RecoveryCheck implements Check {
                                         null,
                                         List.of(write.index()),
                                         List.of(write.describe() + "."))
-                                .at(List.of(node)));
+                                .at(List.of(node));
+                        Starvation.before(history, note, waited).report(found, ruling);
                     });
         }
         return stuck;
@@ -449,28 +467,30 @@ public final class RecoveryCheck implements Check {
     /**
      * Checks a node that may still answer other requests. Only Minos's own probes oblige it, because a user's client may
      * send a node requests that it rightly refuses, such as writes to a follower.
-     *
-     * @param finalIndex where the final reads begin. They bypass the clients' route and may wait longer than clients do, so
-     *     their success does not undo an outage that has already exceeded the bound.
      */
     private static void checkPartialOutage(
-            Service service, String node, List<Operation> ofNode, long finalIndex, String when, Ruling ruling) {
+            History history, Service service, String node, List<Operation> ofNode, String when, Ruling ruling) {
+        // The final reads bypass the clients' route and may wait longer than clients do, so their success does not undo
+        // an outage that has already exceeded the bound.
+        long finalIndex = history.phaseIndex("final").orElse(Long.MAX_VALUE);
         List<Operation> requests = ofNode.stream().filter(service::includes).toList();
         Optional<Outage> beforeFinalReads = outage(requests.stream()
                         .filter(request -> request.index() < finalIndex)
                         .toList())
-                .filter(outage -> outage.nanos() >= BOUND.toNanos());
+                .filter(outage -> outage.exceedsBound(history));
         beforeFinalReads
                 .or(() -> outage(requests))
                 .filter(outage -> requests.stream()
                         .anyMatch(request -> request.index() >= outage.first().index() && isProbe(request)))
                 .ifPresent(outage -> {
-                    if (outage.nanos() >= BOUND.toNanos()) {
-                        ruling.anomaly(outage.anomaly(
+                    if (outage.exceedsBound(history)) {
+                        Anomaly found = outage.anomaly(
                                         service.anomaly,
-                                        node + " " + service.missing + " for " + outage.nanos() / 1_000_000_000 + " s "
-                                                + when + ", and did not recover" + outage.ending())
-                                .at(List.of(node)));
+                                        node + " " + service.missing + " for "
+                                                + outage.nanos() / 1_000_000_000 + " s " + when
+                                                + ", and did not recover" + outage.ending())
+                                .at(List.of(node));
+                        outage.starvation(history).report(found, ruling);
                     } else if (requests.stream().noneMatch(Operation::ok)
                             && ofNode.stream().anyMatch(Operation::ok)) {
                         ruling.doubt(node + " " + service.missing + " " + when

@@ -4,6 +4,7 @@ import io.minos.checker.check.Ruling;
 import io.minos.checker.check.facts.ServiceErrors;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
+import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.AnomalyKind;
@@ -30,9 +31,9 @@ final class UnreadableData {
      *
      * @param when the words for the time since the heal
      */
-    static void check(String node, List<Operation> operations, String when, Ruling ruling) {
+    static void check(History history, String node, String when, Ruling ruling) {
         Map<Subject, List<Operation>> reads = new LinkedHashMap<>();
-        for (Operation one : operations) {
+        for (Operation one : history.operations()) {
             if (one.f().equals(F.FINAL_READ) && node.equals(one.node()) && one.action() instanceof Action.Range range) {
                 reads.computeIfAbsent(new Subject(range.prefix(), range.serializable()), any -> new ArrayList<>())
                         .add(one);
@@ -49,15 +50,19 @@ final class UnreadableData {
                     : "the keys " + failed.getKey().prefix() + "*";
             String error = " (last error: " + last.errorInWords() + ")";
             // A read of many keys may time out because the machine is slow, but a refusal is the store's own word.
-            if (length.compareTo(RecoveryCheck.BOUND) >= 0 && attempts.stream().noneMatch(ServiceErrors::isTimeout)) {
-                ruling.anomaly(new Anomaly(
+            if (length.compareTo(RecoveryCheck.bound(history)) >= 0
+                    && attempts.stream().noneMatch(ServiceErrors::isTimeout)) {
+                Anomaly found = new Anomaly(
                                 UNREADABLE,
-                                node + " served other requests " + when + ", but refused to read " + keys + " "
-                                        + attempts.size() + " times in " + length.toSeconds() + " s" + error + ".",
+                                node + " served other requests " + when + ", but refused to read "
+                                        + keys + " " + attempts.size() + " times in "
+                                        + length.toSeconds() + " s" + error + ".",
                                 null,
                                 List.of(first.index(), last.index()),
                                 List.of(first.describe() + ".", last.describe() + "."))
-                        .at(List.of(node)));
+                        .at(List.of(node));
+                Starvation.of(history, first.invokedNanos(), last.invokedNanos())
+                        .report(found, ruling);
                 return;
             }
             ruling.doubt(node + " did not read " + keys + " " + when + error);

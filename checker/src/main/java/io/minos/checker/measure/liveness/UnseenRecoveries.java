@@ -1,9 +1,7 @@
 package io.minos.checker.measure.liveness;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.minos.checker.check.Ruling;
 import io.minos.checker.check.facts.ServiceErrors;
-import io.minos.checker.history.Event;
 import io.minos.checker.history.History;
 import io.minos.checker.history.Operation;
 import io.minos.checker.history.index.EventIndex;
@@ -29,8 +27,8 @@ final class UnseenRecoveries {
     private static final AnomalyKind LATE_RECOVERY = new AnomalyKind(
             "late-recovery",
             "Late recovery",
-            "an outage outlasts its fault by more than a minute",
-            "Within a minute after every fault is healed, every node serves again.");
+            "an outage outlasts its fault by too long",
+            "Once every fault is healed, every node serves again within the store's time to recover.");
 
     /** Elections and restarts are over by then, also on a busy machine. */
     private static final Duration SUSPECT_AFTER = Duration.ofSeconds(15);
@@ -38,9 +36,6 @@ final class UnseenRecoveries {
     private static final Duration GAP_MAX = Duration.ofSeconds(20);
 
     private static final int FAILURES_MIN = 3;
-    /** The share of the time for which all processors were busy, or in which a task waited for one. */
-    private static final double STARVED_FROM = 0.8;
-
     private static final String AWAITS_RECOVERY = "recovered";
 
     /** Failed requests without a response between them. */
@@ -62,7 +57,10 @@ final class UnseenRecoveries {
     /** Reports at most one outage of each period, since an outage of the cluster is one of its nodes too. */
     void check() {
         for (Period period : FaultFreePeriods.of(history)) {
-            if (period.toNanos() - period.fromNanos() < SUSPECT_AFTER.toNanos()) continue;
+            if (period.toNanos() - period.fromNanos()
+                    < Math.min(
+                            SUSPECT_AFTER.toNanos(),
+                            RecoveryCheck.bound(history).toNanos())) continue;
             List<Operation> requests = history.operations().stream()
                     .filter(one -> period.includes(one.invokedNanos()) && RecoveryCheck.needsQuorum(one))
                     .toList();
@@ -126,13 +124,13 @@ final class UnseenRecoveries {
     }
 
     private void judge(String what, List<String> nodes, Streak streak, Period period) {
-        boolean exceedsBound = streak.length().compareTo(RecoveryCheck.BOUND) >= 0;
+        boolean exceedsBound = streak.length().compareTo(RecoveryCheck.bound(history)) >= 0;
         if (hasReported || !(exceedsBound || (!streak.ended() && streak.length().compareTo(SUSPECT_AFTER) >= 0))) {
             return;
         }
         hasReported = true;
         long from = streak.first().invokedNanos();
-        double starvation = starvation(from, streak.last().invokedNanos());
+        Starvation starvation = Starvation.of(history, from, streak.last().invokedNanos());
         String outage = String.format(
                 Locale.ROOT,
                 "%s for %d s from %.1f s on, with no fault in force (last error: %s)",
@@ -140,7 +138,7 @@ final class UnseenRecoveries {
                 streak.length().toSeconds(),
                 from / 1e9,
                 streak.last().errorInWords());
-        if (exceedsBound && starvation >= 0 && starvation < STARVED_FROM) {
+        if (exceedsBound && starvation.isRuledOut()) {
             ruling.anomaly(new Anomaly(
                             LATE_RECOVERY,
                             "The recovery came too late: " + outage + ".",
@@ -155,7 +153,7 @@ final class UnseenRecoveries {
                     + (exceedsBound
                             ? ""
                             : period.isLast() ? ", until the history ends" : ", until the next fault or exit")
-                    + cause(starvation));
+                    + starvation.clause());
         }
     }
 
@@ -193,28 +191,6 @@ final class UnseenRecoveries {
                                 + " force, so Minos dropped the rest of its plan",
                         (nanos - period.fromNanos()) / 1_000_000_000,
                         period.fromNanos() / 1e9)
-                + cause(starvation(period.fromNanos(), nanos)));
-    }
-
-    private static String cause(double starvation) {
-        if (starvation < 0) return "; the load of the processors was not measured";
-        return starvation < STARVED_FROM
-                ? "; the processors were not the cause"
-                : "; the processors were starved for " + Math.round(100 * starvation) + "% of that time";
-    }
-
-    /** Returns the mean of the samples, or a negative number if they cover less than half of the time. */
-    private double starvation(long fromNanos, long toNanos) {
-        if (EventIndex.of(history).header().remote()) return -1; // The samples are of Minos's machine.
-        double starvedNanos = 0;
-        long coveredNanos = 0;
-        for (Event note : history.notes(LivenessNotes.PROCESSORS)) {
-            JsonNode sample = LivenessNotes.value(note);
-            long began = note.timeNanos() - sample.path("millis").asLong() * 1_000_000;
-            long shared = Math.max(0, Math.min(toNanos, note.timeNanos()) - Math.max(fromNanos, began));
-            coveredNanos += shared;
-            starvedNanos += shared * sample.path("starved").asDouble();
-        }
-        return coveredNanos == 0 || 2 * coveredNanos < toNanos - fromNanos ? -1 : starvedNanos / coveredNanos;
+                + Starvation.of(history, period.fromNanos(), nanos).clause());
     }
 }

@@ -250,7 +250,8 @@ class StoreProfileTest {
                             Duration.ofSeconds(90),
                             Optional.of(Duration.ofMillis(500)),
                             "",
-                            Optional.of(Duration.ofSeconds(90))));
+                            Optional.of(Duration.ofSeconds(90)),
+                            Duration.ofSeconds(60)));
             assertThat(each.logs().routineTraces()).isFalse();
             assertThat(List.of("full", "MISCONF")).allMatch(line -> each.logs().is(LineKind.NO_SPACE, line));
         }

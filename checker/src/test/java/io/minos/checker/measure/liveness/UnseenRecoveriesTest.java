@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.minos.checker.check.profile.StoreProfile;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.History;
@@ -79,6 +80,43 @@ class UnseenRecoveriesTest {
         assertThat(result.verdict()).isEqualTo(verdict);
         assertThat(result.reason()).contains(reason);
         assertThat(result.facts().containsKey(CheckResult.TO_CONFIRM)).isEqualTo(verdict == Verdict.UNKNOWN);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = ';', textBlock = """
+            idle processors;                  0.2;  0.6;  INVALID
+            the nodes waited for processors;  0.95; 0.6;  UNKNOWN
+            the nodes slept beside busy ones; 0.95; 0.02; INVALID
+            the nodes' waits are not known;   0.95;     ; UNKNOWN
+            """)
+    void one_rule_for_starved_processors_covers_the_last_outage_too(
+            String name, double starved, Double waited, Verdict verdict) {
+        ObjectNode sample = object().put("millis", 5_000).put("starved", starved);
+        if (waited != null) sample.put("waited", waited);
+
+        for (String failures : List.of(ALL_FAIL, " | 3:n3! r x 1 | 1 w x 1")) {
+            String outage = START + HEALED + (failures + " | +5000 | phase note").repeat(14);
+            CheckResult result = check(history(outage, LivenessNotes.PROCESSORS, sample));
+
+            assertThat(result.verdict()).as(result.reason()).isEqualTo(verdict);
+            assertThat(result.facts().containsKey(CheckResult.TO_CONFIRM)).isEqualTo(verdict == Verdict.UNKNOWN);
+        }
+        String passing = START + HEALED + (ALL_FAIL + " | +5000 | phase note").repeat(14) + SERVED;
+        assertThat(check(history(passing, LivenessNotes.PROCESSORS, sample)).verdict())
+                .isEqualTo(verdict);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10s, 4, INVALID", "60s, 4, UNKNOWN", "60s, 14, INVALID", "2m, 14, UNKNOWN"})
+    void a_profile_states_how_long_the_recovery_may_take(String recovery, int rounds, Verdict verdict) {
+        History history = history(START + HEALED + (ALL_FAIL + " | +5000").repeat(rounds), event -> {
+            if (event.value() instanceof ObjectNode run && event.f().equals(F.RUN)) {
+                run.putObject(StoreProfile.FIELD).putObject("time").put("recovery", recovery);
+            }
+            return event;
+        });
+
+        assertThat(check(history).verdict()).isEqualTo(verdict);
     }
 
     @ParameterizedTest(name = "{0}")

@@ -3,11 +3,13 @@ package io.minos.scenarios.cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.check.profile.StoreProfile;
+import io.minos.checker.check.profile.StoreTimes;
 import io.minos.checker.history.Recorder;
 import io.minos.client.coverage.RequestCounter;
 import io.minos.nemesis.cluster.LeaderQuery;
 import java.io.Closeable;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +30,13 @@ public interface ClusterLifecycle extends Closeable {
      */
     default Optional<JsonNode> profile() {
         return StoreProfile.bundled(facts().getOrDefault("target", "")).map(StoreProfile::copy);
+    }
+
+    /** Returns how long the store may take to serve again after a heal. */
+    default Duration recoveryBound() {
+        return profile()
+                .map(copy -> StoreProfile.ofCopy(copy).time().recovery())
+                .orElse(StoreTimes.USUAL_RECOVERY);
     }
 
     /** Starts it, and returns when every node serves. Node states go to the recorder until {@link #stop} returns. */

@@ -178,7 +178,7 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
             directAccess = placement.directAccess();
             return directAccess;
         });
-        processes = new NodeLifecycle(roster, store, placement);
+        processes = new NodeLifecycle(roster, store, placement, recoveryBound());
         movable = new MovableNodes(roster, store, placement, processes, ports.given());
         Capabilities all = withStore(placement.stackOn(withProcesses()))
                 .with(NodeStates.class, movable)
@@ -498,6 +498,11 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
     @Override
     public List<String> notJudged() {
         return spec.program().notJudged();
+    }
+
+    @Override
+    public Duration recoveryBound() {
+        return ProgramProfile.of(spec.program().profile()).whole().time().recovery();
     }
 
     @Override

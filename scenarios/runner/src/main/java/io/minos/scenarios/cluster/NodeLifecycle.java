@@ -20,6 +20,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,6 +51,9 @@ final class NodeLifecycle implements Processes {
     private final Roster roster;
     private final StoreNodes store;
     private final Placement placement;
+    /** A node that is given up before the bound of its recovery could not be shown to be stuck. */
+    private final Duration restartWithin;
+
     private final Map<String, List<Long>> crashesNanos = new ConcurrentHashMap<>();
     private final StuckMembers stuckMembers = new StuckMembers();
     private final PolicyRestarts policyRestarts = new PolicyRestarts(this, this::launchUnlessHeld);
@@ -64,7 +68,8 @@ final class NodeLifecycle implements Processes {
     /** How long each node usually takes to answer after its start. */
     private final Map<String, Long> startsNanos = new ConcurrentHashMap<>();
 
-    NodeLifecycle(Roster roster, StoreNodes store, Placement placement) {
+    NodeLifecycle(Roster roster, StoreNodes store, Placement placement, Duration recoveryBound) {
+        restartWithin = Collections.max(List.of(READY_WITHIN, recoveryBound.plus(recoveryBound.dividedBy(2))));
         this.roster = roster;
         this.store = store;
         this.placement = placement;
@@ -288,7 +293,7 @@ final class NodeLifecycle implements Processes {
 
     @Override
     public void start(String node) throws IOException {
-        stuckMembers.await(node, () -> start(node, READY_WITHIN));
+        stuckMembers.await(node, () -> start(node, restartWithin));
     }
 
     @Override

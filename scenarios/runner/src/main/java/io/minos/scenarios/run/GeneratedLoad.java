@@ -8,7 +8,6 @@ import io.minos.checker.history.F;
 import io.minos.checker.history.Quantity;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.measure.evidence.WorkloadAnswers;
-import io.minos.checker.measure.liveness.RecoveryCheck;
 import io.minos.checker.measure.liveness.VanishingWorkload;
 import io.minos.checker.registry.CheckSelection;
 import io.minos.checker.rule.durability.BallastWorkload;
@@ -211,7 +210,7 @@ final class GeneratedLoad implements TimedLoad, LivenessClients {
     @Override
     public boolean endRound(LeakRounds rounds) throws InterruptedException {
         recovery.helpOut();
-        if (!recovery.awaitService(system.nodes(), RecoveryCheck.BOUND)) {
+        if (!recovery.awaitService(system.nodes(), recovery.bound())) {
             return false;
         }
         clients().hangUp();

@@ -193,6 +193,7 @@ record LoadPhase(Scenario scenario, boolean failsFast, RunClock clock, BooleanSu
         var timed = new TimedLanes(
                 specs.stream().filter(spec -> !spec.isOfStorm()).toList(),
                 scenario.duration(),
+                run.cluster.recoveryBound(),
                 scheduler,
                 load.state(),
                 run.progress::invocations);

@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -114,6 +115,38 @@ class DeadClusterTest {
 
         assertThat(recovers(cluster)).isFalse();
         assertThat(cluster.attempts).isEqualTo(5);
+    }
+
+    @Test
+    void a_hung_cluster_is_probed_side_by_side_and_its_final_reads_are_brief() throws Exception {
+        var allProbed = new CountDownLatch(6);
+        List<Duration> finalTimeouts = new CopyOnWriteArrayList<>();
+        var cluster = new MemoryCluster() {
+            @Override
+            public Duration recoveryBound() {
+                return Duration.ofMillis(300);
+            }
+
+            @Override
+            public Store connectDirectly(String node, Duration timeout) {
+                return connect(node, timeout);
+            }
+
+            @Override
+            public Store connect(String node, Duration timeout) {
+                return operation -> {
+                    if (operation instanceof Operation.FinalRead) finalTimeouts.add(timeout);
+                    allProbed.countDown();
+                    assertThatCode(() -> assertThat(allProbed.await(30, TimeUnit.SECONDS))
+                                    .isTrue())
+                            .doesNotThrowAnyException();
+                    return CompletableFuture.completedFuture(Outcome.of(new CallError("timeout", false, "")));
+                };
+            }
+        };
+
+        assertThat(reasonForStacks(cluster)).contains("a node did not recover");
+        assertThat(finalTimeouts).isNotEmpty().containsOnly(Duration.ofSeconds(1));
     }
 
     @Test

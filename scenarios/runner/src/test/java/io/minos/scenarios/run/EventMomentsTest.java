@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.minos.checker.check.profile.StoreTimes;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.F;
 import io.minos.checker.history.HistoryWriter;
@@ -149,7 +150,8 @@ final class EventMomentsTest {
     /** Repeats the step until a node is killed or the time is over, and returns the faults that never came. */
     private List<FaultSpec> play(String yaml, Duration time, Step step) throws IOException, InterruptedException {
         var scheduler = new FaultScheduler(Faults.of(nemesis), FaultGate.OPEN, RunClock.SYSTEM, text -> {});
-        var lanes = new TimedLanes(faults(yaml), time, scheduler, ClusterState.UNKNOWN, () -> 0);
+        var lanes =
+                new TimedLanes(faults(yaml), time, StoreTimes.USUAL_RECOVERY, scheduler, ClusterState.UNKNOWN, () -> 0);
         long endNanos = System.nanoTime() + time.toNanos();
         while (kill().isEmpty() && System.nanoTime() < endNanos) {
             step.run();

@@ -8,7 +8,6 @@ import io.minos.checker.history.HarnessFailure;
 import io.minos.checker.history.HistoryWriter;
 import io.minos.checker.history.Recorder;
 import io.minos.checker.history.index.EventIndex;
-import io.minos.checker.measure.liveness.RecoveryCheck;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
 import io.minos.checker.workload.shape.Shapes;
@@ -202,7 +201,7 @@ public final class Ageing {
 
     /** A node may take seconds to exit after it has dropped a request, so only its answer shows that it lives. */
     private boolean hasNodeExited(OldKeyWriter writer) throws InterruptedException {
-        writer.awaitService(RecoveryCheck.BOUND);
+        writer.awaitService(system.recoveryBound());
         return Deadline.await(EXITS_WITHIN, () -> system.nodes().stream().anyMatch(system::isCrashed));
     }
 
@@ -234,7 +233,7 @@ public final class Ageing {
         journal.healing(fault);
         try {
             nodes.restartNodes();
-            return writer.awaitService(RecoveryCheck.BOUND);
+            return writer.awaitService(system.recoveryBound());
         } catch (IOException e) {
             return false; // The node's exit is in the history, and the load goes on without it.
         } finally {

@@ -13,14 +13,15 @@ import io.minos.checker.history.index.EventIndex;
 import io.minos.checker.history.index.FaultTrait;
 import io.minos.checker.history.index.RecordedFault;
 import io.minos.checker.measure.liveness.LivenessNotes;
-import io.minos.checker.measure.liveness.RecoveryCheck;
 import io.minos.checker.measure.logs.ThreadDump;
 import io.minos.format.output.Artifacts;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.members.StuckMembers;
+import io.minos.nemesis.process.NodeThreads;
 import io.minos.nemesis.threads.Daemons;
 import io.minos.nemesis.threads.Waits;
 import io.minos.scenarios.cluster.node.NodeInspection;
+import io.minos.scenarios.cluster.node.RunningNode;
 import io.minos.scenarios.cluster.node.StackDump;
 import io.minos.scenarios.store.profile.Diagnostics;
 import java.io.IOException;
@@ -67,12 +68,15 @@ public final class HangMonitor implements AutoCloseable {
     private final Path directory;
     private final Diagnostics profile;
     private final LogFormat logFormat;
+    private final Duration recoveryBound;
     private final ExecutorService thread = Executors.newSingleThreadExecutor(Daemons.named("stack-dumps"));
     private final Map<String, Integer> dumps = new ConcurrentHashMap<>();
     private final ProcessorPressure pressure = new ProcessorPressure(Path.of("/proc"));
     private final ExecutorService samples = Executors.newSingleThreadExecutor(Daemons.named("processor-samples"));
     private final StallSampler stalls;
     private volatile @Nullable String reasonAtEnd;
+    /** When a fault last began or ended. */
+    private volatile long faultNanos;
     // The recorder's lock guards the remaining fields, since it is held while an event is observed.
     private final EventIndex events = new EventIndex();
     private final Map<Requests, Long> failingSinceNanos = new HashMap<>();
@@ -94,6 +98,7 @@ public final class HangMonitor implements AutoCloseable {
         StoreProfile store = cluster.profile().map(StoreProfile::ofCopy).orElse(StoreProfile.EMPTY);
         profile = Diagnostics.of(store);
         logFormat = store.logs();
+        recoveryBound = store.time().recovery();
         recorder.tell(this::observe);
         cluster.capabilities().get(StuckMembers.class).diagnoseBy(this::isStuck);
         stalls = new StallSampler(this);
@@ -101,6 +106,10 @@ public final class HangMonitor implements AutoCloseable {
 
     NodeInspection cluster() {
         return cluster;
+    }
+
+    Duration recoveryBound() {
+        return recoveryBound;
     }
 
     Diagnostics profile() {
@@ -133,6 +142,12 @@ public final class HangMonitor implements AutoCloseable {
 
     void observe(Event event) {
         String node = event.node();
+        if (event.process().equals(Event.NEMESIS)) faultNanos = event.timeNanos();
+        boolean hasFailed = node != null && event.type() != Event.Type.INVOKE && event.type() != Event.Type.OK;
+        if (hasFailed && event.timeNanos() - sampledNanos > SAMPLE_AFTER.toNanos()) {
+            sampledNanos = event.timeNanos();
+            sampleProcessors();
+        }
         if (event.process().equals(Event.NEMESIS) || event.f().equals(F.NODE_STATE)) {
             events.observe(event);
             JsonNode state = event.f().equals(F.NODE_STATE) ? event.value() : null;
@@ -145,9 +160,7 @@ public final class HangMonitor implements AutoCloseable {
             suspects.clear();
         } else if (node != null && !hasFault && event.type() != Event.Type.INVOKE) {
             var requests = new Requests(node, event.f());
-            if (event.type() != Event.Type.OK && event.timeNanos() - sampledNanos > SAMPLE_AFTER.toNanos()) {
-                sampleProcessors(event.timeNanos());
-            }
+
             if (event.f().equals(F.FINAL_READ) && event.type() != Event.Type.OK) {
                 long since = failingSinceNanos.computeIfAbsent(requests, first -> event.timeNanos());
                 if (event.timeNanos() - since > UNREADABLE_AFTER.toNanos()) dumpAtEnd(node + " did not read its data");
@@ -171,12 +184,27 @@ public final class HangMonitor implements AutoCloseable {
         }
     }
 
-    /** The judge needs to know whether an outage may be due to this machine. */
-    private void sampleProcessors(long nanos) {
-        sampledNanos = nanos;
-        if (samples.isShutdown()) return;
-        samples.execute(() ->
-                pressure.atFailure(recorder.timeNanos()).ifPresent(sample -> record(LivenessNotes.PROCESSORS, sample)));
+    /** Is called when a request has failed. The judge needs to know whether an outage may be due to this machine. */
+    void sampleProcessors() {
+        synchronized (recorder) {
+            if (samples.isShutdown()) return;
+            samples.execute(() -> pressure.atFailure(recorder.timeNanos(), this::threadWaits)
+                    .ifPresent(sample -> record(LivenessNotes.PROCESSORS, sample)));
+        }
+    }
+
+    /** Returns nothing amid faults, where reading the nodes' threads would cost time and decide nothing. */
+    private Map<Long, Duration> threadWaits() {
+        Map<Long, Duration> waits = new HashMap<>();
+        if (faultNanos > 0 && recorder.timeNanos() - faultNanos < SAMPLE_AFTER.toNanos()) return waits;
+        try {
+            for (RunningNode node : cluster.runningNodes()) {
+                waits.putAll(NodeThreads.of(node.host(), node.pid()).waits());
+            }
+            return waits;
+        } catch (IOException unreachable) {
+            return Map.of();
+        }
     }
 
     private static boolean isSerializable(Event event) {
@@ -194,11 +222,11 @@ public final class HangMonitor implements AutoCloseable {
 
     /** A member is stuck if only the fault that started it was in force, the others serve, and it is far behind. */
     boolean isStuck(String node, Duration waited) {
-        long from = recorder.timeNanos() - RecoveryCheck.BOUND.toNanos();
+        long from = recorder.timeNanos() - recoveryBound.toNanos();
         Capabilities nodes = cluster.capabilities();
         List<RecordedFault> recent =
                 faults().stream().filter(fault -> fault.healedNanos() > from).toList();
-        if (waited.compareTo(RecoveryCheck.BOUND) < 0
+        if (waited.compareTo(recoveryBound) < 0
                 || nodes.pid(node).isEmpty()
                 || recent.size() != 1
                 || !recent.get(0).has(FaultTrait.CRASHES, FaultTrait.CHANGES_MEMBERS, FaultTrait.DAMAGES_FILES)
@@ -214,10 +242,8 @@ public final class HangMonitor implements AutoCloseable {
                                         !other.equals(node) && nodes.writes().takesWrites(other)))) {
             return false;
         }
-        ObjectNode note = JsonNodeFactory.instance
-                .objectNode()
-                .put("node", node)
-                .put("waitedMillis", RecoveryCheck.BOUND.toMillis());
+        ObjectNode note =
+                JsonNodeFactory.instance.objectNode().put("node", node).put("waitedMillis", recoveryBound.toMillis());
         record(LivenessNotes.STUCK_MEMBER, answers ? note.put("lag", lag) : note);
         dumpAtEnd(node + " never caught up");
         return true;

@@ -7,7 +7,6 @@ import io.minos.checker.history.index.EvidenceKind;
 import io.minos.checker.history.index.FaultTrait;
 import io.minos.checker.history.index.RecordedFault;
 import io.minos.checker.measure.liveness.LivenessNotes;
-import io.minos.checker.measure.liveness.RecoveryCheck;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
@@ -207,7 +206,7 @@ public final class MajorityHeal {
         ObjectNode note = JsonNodeFactory.instance.objectNode();
         nodes.forEach(note.putArray("nodes")::add);
         monitor.record(LivenessNotes.MAJORITY, note);
-        boolean served = clients.awaitService(nodes, RecoveryCheck.BOUND);
+        boolean served = clients.awaitService(nodes, monitor.recoveryBound());
         hasStalled |= !served;
         if (!served && nodes.stream().noneMatch(this::isDead)) {
             monitor.dump(nodes::contains, "the majority " + String.join(", ", nodes) + " did not serve", true);

@@ -1,6 +1,5 @@
 package io.minos.scenarios.run.liveness;
 
-import io.minos.checker.measure.liveness.RecoveryCheck;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,14 +15,13 @@ import java.util.Set;
 final class MemberTrials {
     /** The time for a first trial, unless the store guarantees that any majority serves. It may need all its nodes. */
     private static final Duration BRIEFLY = Duration.ofSeconds(2);
-    /** Some stores go on without a silent node only after they have excluded it. */
-    private static final Duration PATIENTLY = Duration.ofSeconds(15);
-
     /** A store that needs no majority acknowledges a write as quickly as ever. */
     private static final Duration CONTROL = Duration.ofMillis(700);
 
     /** The cluster on which the trials run. */
     interface Cluster {
+        Duration recoveryBound();
+
         Optional<String> leader();
 
         /** Returns how the other nodes fare while these are paused. */
@@ -108,10 +106,13 @@ final class MemberTrials {
      * yet to be promoted. So the whole cluster gets the rest of the bound before the trial that can be a violation.
      */
     private Outcome insist(List<String> paused) throws InterruptedException {
-        Outcome first = cluster.writeWithout(paused, PATIENTLY);
+        Duration bound = cluster.recoveryBound();
+        // Some stores go on without a silent node only after they have excluded it.
+        Duration patience = bound.dividedBy(4);
+        Outcome first = cluster.writeWithout(paused, patience);
         if (first != Outcome.FAILED) return first;
-        cluster.rest(RecoveryCheck.BOUND.minus(PATIENTLY));
-        return cluster.writeWithout(paused, RecoveryCheck.BOUND);
+        cluster.rest(bound.minus(patience));
+        return cluster.writeWithout(paused, bound);
     }
 
     /** Returns the nodes to pause next, or none if no further trial can show a member. */

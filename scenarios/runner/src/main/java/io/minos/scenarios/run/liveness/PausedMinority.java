@@ -3,7 +3,6 @@ package io.minos.scenarios.run.liveness;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
 import io.minos.checker.measure.liveness.MemberTrial;
-import io.minos.checker.measure.liveness.RecoveryCheck;
 import io.minos.client.CallError;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.Store;
@@ -58,6 +57,11 @@ final class PausedMinority implements MemberTrials.Cluster {
     }
 
     @Override
+    public Duration recoveryBound() {
+        return monitor.recoveryBound();
+    }
+
+    @Override
     public Optional<String> leader() {
         return monitor.cluster().capabilities().leader();
     }
@@ -86,7 +90,7 @@ final class PausedMinority implements MemberTrials.Cluster {
         monitor.record(MemberTrial.EVENT, trial.json());
         if (trial.hasCommitted()) return MemberTrials.Outcome.COMMITTED;
         if (trial.isControl()) return MemberTrials.Outcome.FAILED;
-        if (trial.waited().compareTo(RecoveryCheck.BOUND) >= 0) {
+        if (trial.waited().compareTo(recoveryBound()) >= 0) {
             monitor.dumpAtEnd("the majority " + String.join(", ", majority) + " committed no write");
             return MemberTrials.Outcome.FAILED;
         }
@@ -101,7 +105,7 @@ final class PausedMinority implements MemberTrials.Cluster {
     /** A node that is resumed may start an election, which must not count against the next trial. */
     private boolean servesAgain() throws InterruptedException {
         var writes = new Writes();
-        writes.sendTo(system.nodes(), RecoveryCheck.BOUND);
+        writes.sendTo(system.nodes(), recoveryBound());
         writes.awaitEnd();
         if (!writes.hasCommitted) {
             monitor.record(
@@ -128,7 +132,7 @@ final class PausedMinority implements MemberTrials.Cluster {
         void sendTo(List<String> nodes, Duration within) throws InterruptedException {
             long startNanos = System.nanoTime();
             // Only a write that began after the bound can show that the outage is permanent.
-            boolean awaitsLast = within.equals(RecoveryCheck.BOUND);
+            boolean awaitsLast = within.equals(recoveryBound());
             long limitNanos = within.plus(awaitsLast ? timeout.multipliedBy(3) : Duration.ZERO)
                     .toNanos();
             nodes.forEach(node -> writers.add(Daemons.start("member-trial", () -> write(node, startNanos))));
@@ -159,6 +163,7 @@ final class PausedMinority implements MemberTrials.Cluster {
                     return;
                 }
                 error = problem.get().toString();
+                monitor.sampleProcessors();
                 failedAfterNanos.accumulateAndGet(afterNanos, Math::max);
                 if (!Waits.unlessInterrupted(() -> Thread.sleep(REST_MILLIS))) return;
             }

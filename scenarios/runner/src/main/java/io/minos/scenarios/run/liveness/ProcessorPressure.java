@@ -6,7 +6,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,6 +33,7 @@ final class ProcessorPressure {
 
     private final Path proc;
     private @Nullable Reading last;
+    private Map<Long, Duration> lastWaits = Map.of();
 
     ProcessorPressure(Path proc) {
         this.proc = proc;
@@ -38,19 +42,36 @@ final class ProcessorPressure {
     /**
      * Takes the time of a failed request, and returns a sample now and then. Its {@code starved} is the share of the
      * time for which the processors were busy or, if that is more, in which a task waited for one, as under a quota.
+     * Its {@code waited} is the greatest share for which one thread of the nodes waited, if that is known.
+     *
+     * @param threadWaits returns how long each thread of the nodes has waited for a processor so far
      */
-    Optional<ObjectNode> atFailure(long nanos) {
+    Optional<ObjectNode> atFailure(long nanos, Supplier<Map<Long, Duration>> threadWaits) {
         Reading before = last;
         if (before != null && nanos - before.nanos() < SAMPLE.toNanos()) return Optional.empty();
         Reading now = read(nanos);
         last = now;
+        Map<Long, Duration> waitsBefore = lastWaits;
+        lastWaits = threadWaits.get();
         if (before == null || now.ticks() <= before.ticks() || nanos - before.nanos() > OUTAGE_ENDS_AFTER.toNanos()) {
             return Optional.empty();
         }
-        return Optional.of(JsonNodeFactory.instance
+        ObjectNode sample = JsonNodeFactory.instance
                 .objectNode()
                 .put("millis", (nanos - before.nanos()) / 1_000_000)
-                .put("starved", Math.round(100 * starved(before, now)) / 100.0));
+                .put("starved", rounded(starved(before, now)));
+        if (!waitsBefore.isEmpty()) {
+            lastWaits.entrySet().stream()
+                    .map(thread -> thread.getValue().minus(waitsBefore.getOrDefault(thread.getKey(), Duration.ZERO)))
+                    .max(Comparator.naturalOrder())
+                    .ifPresent(
+                            most -> sample.put("waited", rounded((double) most.toNanos() / (nanos - before.nanos()))));
+        }
+        return Optional.of(sample);
+    }
+
+    private static double rounded(double share) {
+        return Math.round(100 * Math.clamp(share, 0, 1)) / 100.0;
     }
 
     /** Returns the same share for the time since the last call, or 0 if it is not known. */

@@ -3,7 +3,6 @@ package io.minos.scenarios.run.recovery;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.F;
 import io.minos.checker.history.Kv;
-import io.minos.checker.measure.liveness.RecoveryCheck;
 import io.minos.checker.rule.durability.Convergence;
 import io.minos.checker.rule.revision.RevisionMonotonic;
 import io.minos.checker.workload.shape.draw.ScriptDraw;
@@ -155,7 +154,7 @@ public final class FinalState implements LoadDriver {
                 .toList();
         for (FinalReads.FinalRead read : due) {
             if (!recovery.down().contains(read.node())) {
-                Duration patience = System.nanoTime() - deadline < 0 ? RecoveryCheck.BOUND : Duration.ZERO;
+                Duration patience = System.nanoTime() - deadline < 0 ? recovery.bound() : Duration.ZERO;
                 readUntil(read.node(), patience, () -> readOnce(read.node(), read.operation()))
                         .ifPresentOrElse(answer -> keep.accept(read, answer), () -> showService(read.node()));
             }
@@ -187,7 +186,7 @@ public final class FinalState implements LoadDriver {
                 if (own ? !compared : compared && ballast.indexOf(prefix) % nodes.size() != node) continue;
                 Optional<Answer> answer = readHolding(turns.readLock(), Duration.ZERO, read);
                 // The other readers may have overloaded the store, so they wait while this one tries again.
-                if (answer.isEmpty()) answer = readHolding(turns.writeLock(), RecoveryCheck.BOUND, read);
+                if (answer.isEmpty()) answer = readHolding(turns.writeLock(), recovery.bound(), read);
                 if (answer.isEmpty()) {
                     showService(read.node());
                     return;
@@ -280,8 +279,9 @@ public final class FinalState implements LoadDriver {
             throws InterruptedException {
         Optional<Answer> answer = read.get();
         Deadline deadline = Deadline.after(patience);
+        var backoff = Backoff.ofRequests();
         for (boolean last = patience.isZero(); answer.isEmpty() && !last && !system.isCrashed(node); ) {
-            Thread.sleep(ProbeClient.REST_MILLIS);
+            Thread.sleep(backoff.next());
             last = deadline.hasPassed();
             answer = read.get();
         }

@@ -24,9 +24,10 @@ import java.util.function.Predicate;
 /** Waits until the nodes serve, and knows which of them never did. */
 public final class NodeRecovery {
     private static final long POLL_MILLIS = 5;
-    private static final Duration OTHER_KEY_EVERY = Duration.ofSeconds(10);
+    private static final int OTHER_KEYS_PER_BOUND = 6;
 
     private final SystemUnderTest system;
+    private final Duration bound;
     private final ProbeClient client;
     private final RecoveryProbe recovery = new RecoveryProbe(this::serves);
     private final RecoveryProbe reads = new RecoveryProbe(this::answersRead);
@@ -41,17 +42,28 @@ public final class NodeRecovery {
     /** By node, when the first probe after its last successful one had failed. */
     private final Map<String, Long> failingSinceNanos = new ConcurrentHashMap<>();
 
+    /** The nodes that have answered no probe since the recovery began, not even a read. */
+    private final Set<String> silent = ConcurrentHashMap.newKeySet();
+    /** Whether the recovery has waited for the whole bound. */
+    private volatile boolean hasTimedOut;
+
     private int written;
     private BooleanSupplier givesUp = () -> false;
 
     /** @param timeout of a request that goes by the way clients go */
     public NodeRecovery(Duration timeout, SystemUnderTest system, Recorder recorder, ProcessIds ids) {
         this.system = system;
+        bound = system.recoveryBound();
         client = new ProbeClient(timeout, system, recorder, ids, this::isHopeless);
     }
 
     public ProbeClient client() {
         return client;
+    }
+
+    /** Returns how long the store may take to serve again. */
+    public Duration bound() {
+        return bound;
     }
 
     public Set<String> down() {
@@ -71,31 +83,42 @@ public final class NodeRecovery {
     /** @param probedSinceNanos since when {@link #pollRecovery} has failed with all faults healed, which counts too */
     public boolean awaitRecovery(OptionalLong probedSinceNanos) throws InterruptedException {
         hasDeadNode = false;
+        hasTimedOut = false;
         reads.settle();
         recovery.begin(system.nodes());
+        silent.addAll(down);
         Map<String, Long> failing = Map.copyOf(failingSinceNanos);
         down.forEach(node -> crashesBefore.put(node, system.crashesNanos(node).size()));
-        probe();
+        var starts = Backoff.ofStarts();
+        helpOut();
+        var requests = Backoff.ofRequests();
+        recovery.send();
         // The bound counts from the first attempt, and the last one has to begin after it.
         long beganNanos = System.nanoTime();
-        Predicate<String> hasTime = node -> System.nanoTime() - RecoveryCheck.BOUND.toNanos()
+        Predicate<String> hasTime = node -> System.nanoTime() - bound.toNanos()
                 < Math.max(probedSinceNanos.orElse(beganNanos), failing.getOrDefault(node, beganNanos));
-        long otherKeyNanos = beganNanos + OTHER_KEY_EVERY.toNanos();
+        long otherKeyNanos = beganNanos + bound.toNanos() / OTHER_KEYS_PER_BOUND;
+        Deadline nextStart = Deadline.after(starts.next());
         if (probedSinceNanos.isPresent() && system.answers(F.READ)) otherKeys.pollRound(down);
-        while (collect() && down.stream().anyMatch(hasTime) && !cannotRecover()) {
-            probe();
+        while (collect(requests.next()) && down.stream().anyMatch(hasTime) && !cannotRecover()) {
+            if (nextStart.hasPassed()) {
+                helpOut();
+                nextStart = Deadline.after(starts.next());
+            }
+            recovery.send();
             if (System.nanoTime() - otherKeyNanos > 0 && system.answers(F.READ)) {
                 otherKeys.collect();
                 otherKeys.pollRound(down);
-                otherKeyNanos += OTHER_KEY_EVERY.toNanos();
+                otherKeyNanos += bound.toNanos() / OTHER_KEYS_PER_BOUND;
             }
+        }
+        if (!down.isEmpty() && !cannotRecover()) {
+            helpOut();
+            recovery.sendAgain();
+            hasTimedOut = true;
         }
         otherKeys.settle();
         recovery.settle().forEach(this::readBack);
-        if (!down.isEmpty() && !cannotRecover()) {
-            probe();
-            recovery.settle().forEach(this::readBack);
-        }
         hasDeadNode = down.stream().anyMatch(this::isInCrashLoop);
         return down.isEmpty();
     }
@@ -109,8 +132,9 @@ public final class NodeRecovery {
         probe.settle();
         // The time counts from the first attempt, and the last one has to begin after it.
         Deadline deadline = Deadline.after(within);
+        var backoff = Backoff.ofRequests();
         for (boolean last = false; !probe.down().isEmpty() && !last; probe.settle()) {
-            Thread.sleep(ProbeClient.REST_MILLIS);
+            Thread.sleep(backoff.next());
             last = deadline.hasPassed() || nodes.stream().anyMatch(system::isCrashed);
             probe.send();
         }
@@ -165,17 +189,13 @@ public final class NodeRecovery {
                         Operation.request(new Action.Write(key, "recovered-" + written++)),
                         Operation.request(new Action.Read(key)));
         return probes.stream()
-                .map(probe -> client.send(node, probe)
-                        .thenApply(outcome -> outcome.success().isPresent()))
+                .map(probe -> client.send(node, probe).thenApply(outcome -> {
+                    if (outcome.success().isPresent()) silent.remove(node);
+                    return outcome.success().isPresent();
+                }))
                 .reduce(
                         CompletableFuture.completedFuture(true),
                         (one, other) -> one.thenCombine(other, Boolean::logicalAnd));
-    }
-
-    /** Restarts what is dead, and probes the nodes that are down. */
-    private void probe() {
-        helpOut();
-        recovery.send();
     }
 
     /**
@@ -183,8 +203,8 @@ public final class NodeRecovery {
      *
      * @return whether a node is still down
      */
-    private boolean collect() throws InterruptedException {
-        Deadline until = Deadline.after(Duration.ofMillis(ProbeClient.REST_MILLIS));
+    private boolean collect(Duration rest) throws InterruptedException {
+        Deadline until = Deadline.after(rest);
         while (!down.isEmpty() && !until.hasPassed()) {
             Thread.sleep(POLL_MILLIS);
             recovery.collect().forEach(this::readBack);
@@ -210,10 +230,11 @@ public final class NodeRecovery {
                 system.nodes().size());
     }
 
-    /** Returns whether a request is sent only for the record, because nodes that it needs are dead for good. */
-    private boolean isHopeless(String node, Operation request) {
+    /** Returns whether a request is sent only for the record, because nodes that it needs are dead or hung for good. */
+    private boolean isHopeless(String node, boolean isSerializable) {
+        if (hasTimedOut && silent.contains(node)) return true;
         boolean isGivenUp = hasDeadNode && down.contains(node);
-        return request.asked().serializable() ? isGivenUp && isInCrashLoop(node) : isGivenUp || hasLostQuorum();
+        return isSerializable ? isGivenUp && isInCrashLoop(node) : isGivenUp || hasLostQuorum();
     }
 
     private boolean isInCrashLoop(String node) {

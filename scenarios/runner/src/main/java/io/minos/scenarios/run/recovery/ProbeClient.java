@@ -6,6 +6,7 @@ import io.minos.client.operation.Answer;
 import io.minos.client.operation.Operation;
 import io.minos.client.operation.RecordedStore;
 import io.minos.client.operation.Store;
+import io.minos.nemesis.threads.Daemons;
 import io.minos.scenarios.cluster.ProcessIds;
 import io.minos.scenarios.cluster.SystemUnderTest;
 import java.time.Duration;
@@ -13,6 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 
@@ -21,14 +24,17 @@ public final class ProbeClient {
     public static final Duration READ_WITHIN = Duration.ofSeconds(30);
     public static final long REST_MILLIS = 100;
     static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
-    /** For a request that needs nodes which are dead for good. */
+    /** For a request that needs nodes which are dead or hung for good. */
     private static final Duration HOPELESS_TIMEOUT = Duration.ofSeconds(1);
+
+    private static final Executor THREADS = Executors.newCachedThreadPool(Daemons.named("probe"));
 
     private final Duration timeout;
     private final SystemUnderTest system;
     private final Recorder recorder;
     private final ProcessIds ids;
-    private final BiPredicate<String, Operation> isHopeless;
+    /** Takes a node, and whether it can answer the request by itself. */
+    private final BiPredicate<String, Boolean> isHopeless;
     /** By node, the direct connection on which the last request succeeded. Connecting costs more than most requests. */
     private final Map<String, RecordedStore> connections = new ConcurrentHashMap<>();
 
@@ -37,7 +43,7 @@ public final class ProbeClient {
             SystemUnderTest system,
             Recorder recorder,
             ProcessIds ids,
-            BiPredicate<String, Operation> isHopeless) {
+            BiPredicate<String, Boolean> isHopeless) {
         this.timeout = timeout;
         this.system = system;
         this.recorder = recorder;
@@ -47,7 +53,8 @@ public final class ProbeClient {
 
     /** Opens a connection by the way clients go, for a series of requests. The caller closes the connection. */
     public RecordedStore connect(String node) {
-        return new RecordedStore(recorder, system.connect(node, READ_TIMEOUT), node);
+        Duration within = isHopeless.test(node, false) ? HOPELESS_TIMEOUT : READ_TIMEOUT;
+        return new RecordedStore(recorder, system.connect(node, within), node);
     }
 
     public String nextProcess() {
@@ -65,26 +72,22 @@ public final class ProbeClient {
 
     CompletableFuture<Outcome<Answer>> send(
             String node, BiFunction<String, Duration, Store> connection, Duration timeout, Operation operation) {
-        Duration within = isHopeless.test(node, operation) ? HOPELESS_TIMEOUT : timeout;
-        var client = new RecordedStore(recorder, connection.apply(node, within), node);
-        String process = ids.next();
-        // A client that blocks would wait out each probe of a dead node in turn, and so put off that node's restarts.
-        CompletableFuture<Outcome<Answer>> sent = client.mayBlock() && hasSeenCrash()
-                ? CompletableFuture.completedFuture(operation)
-                        .thenComposeAsync(request -> client.perform(process, request), ProbeClient::inBackground)
-                : client.perform(process, operation);
-        return sent.whenComplete((outcome, failure) -> client.disconnect());
+        Duration within = isHopeless.test(node, operation.asked().serializable()) ? HOPELESS_TIMEOUT : timeout;
+        Store store = connection.apply(node, within);
+        return new RecordedStore(recorder, store.mayBlock() ? new InBackground(store) : store, node)
+                .perform(ids.next(), operation)
+                .whenComplete((outcome, failure) -> store.disconnect());
     }
 
-    private boolean hasSeenCrash() {
-        return system.nodes().stream()
-                .anyMatch(node -> !system.crashesNanos(node).isEmpty());
-    }
-
-    private static void inBackground(Runnable request) {
-        var thread = new Thread(request, "probe");
-        thread.setDaemon(true);
-        thread.start();
+    /**
+     * Keeps the caller from waiting for a store that blocks, so that all probes time out side by side. The caller's
+     * thread still records the invocation.
+     */
+    private record InBackground(Store store) implements Store {
+        @Override
+        public CompletableFuture<Outcome<Answer>> perform(Operation operation) {
+            return CompletableFuture.completedFuture(operation).thenComposeAsync(store::perform, THREADS);
+        }
     }
 
     public Optional<Answer> askDirectly(String node, Operation operation) {
@@ -92,7 +95,7 @@ public final class ProbeClient {
     }
 
     public Outcome<Answer> sendDirectly(String node, Operation operation) {
-        if (isHopeless.test(node, operation)) {
+        if (isHopeless.test(node, operation.asked().serializable())) {
             return send(node, system::connectDirectly, READ_TIMEOUT, operation).join();
         }
         Outcome<Answer> outcome = connections

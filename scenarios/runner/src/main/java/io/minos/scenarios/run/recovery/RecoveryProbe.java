@@ -37,6 +37,12 @@ final class RecoveryProbe {
         down.forEach(node -> outstanding.computeIfAbsent(node, serves));
     }
 
+    /** Sends a further probe to each node that is down, without waiting for its last one. Either may succeed. */
+    void sendAgain() {
+        down.forEach(node -> outstanding.merge(
+                node, serves.apply(node), (last, next) -> last.thenCombine(next, Boolean::logicalOr)));
+    }
+
     /**
      * Probes all of these nodes in rounds, one step with each call and without waiting. A success from an earlier
      * round proves nothing, because that node may have hung while another was still down.

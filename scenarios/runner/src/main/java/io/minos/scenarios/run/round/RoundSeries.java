@@ -3,7 +3,6 @@ package io.minos.scenarios.run.round;
 import io.minos.checker.history.Event;
 import io.minos.checker.history.HistoryWriter;
 import io.minos.checker.history.index.PlayedRound;
-import io.minos.checker.measure.liveness.RecoveryCheck;
 import io.minos.checker.measure.state.PlayedEpisode;
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.nemesis.fault.Trigger;
@@ -198,8 +197,8 @@ public final class RoundSeries {
         if (recovered || !canProbe) return recovered;
         stage.clients().pace(OptionalDouble.of(EASED_RATE));
         long sinceNanos = System.nanoTime();
-        recovered =
-                scheduler.until(RecoveryCheck.BOUND, PROBE_MILLIS, () -> stage.hasDeadNode() || serves.getAsBoolean());
+        recovered = scheduler.until(
+                stage.cluster().recoveryBound(), PROBE_MILLIS, () -> stage.hasDeadNode() || serves.getAsBoolean());
         stage.clients().pace(OptionalDouble.empty());
         if (!recovered && !scheduler.hasFault()) stage.clients().probedInVain(sinceNanos);
         return recovered && !stage.hasDeadNode();

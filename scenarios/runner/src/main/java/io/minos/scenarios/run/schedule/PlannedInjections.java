@@ -1,5 +1,6 @@
 package io.minos.scenarios.run.schedule;
 
+import io.minos.checker.check.profile.StoreTimes;
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.nemesis.fault.Trigger;
@@ -29,8 +30,15 @@ public final class PlannedInjections implements Faults {
         List<FaultSpec> repeated =
                 specs.stream().flatMap(spec -> timed(spec).stream()).toList();
         specs.stream().filter(spec -> timed(spec).isEmpty()).forEach(ideal::inject);
-        var timetable =
-                new Timetable(repeated, ideal, ClusterState.UNKNOWN, load, () -> ideal.nanos, () -> 0, text -> {});
+        var timetable = new Timetable(
+                repeated,
+                ideal,
+                ClusterState.UNKNOWN,
+                load,
+                StoreTimes.USUAL_RECOVERY,
+                () -> ideal.nanos,
+                () -> 0,
+                text -> {});
         for (long steps = 0; ideal.nanos < load.toNanos() && steps < STEPS_MAX; steps++) {
             timetable.next(() -> false);
             ideal.nanos += Math.max(1, timetable.nanosUntilDue(load));

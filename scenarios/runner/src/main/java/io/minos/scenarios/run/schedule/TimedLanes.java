@@ -34,19 +34,21 @@ public final class TimedLanes {
      * The faults' times count from now.
      *
      * @param load how long it is, as the scenario says
+     * @param recoveryBound how long a fault may wait for the recovery from the last one
      * @param operations counts the invocations so far
      */
     public TimedLanes(
             List<FaultSpec> specs,
             Duration load,
+            Duration recoveryBound,
             FaultScheduler scheduler,
             ClusterState state,
             LongSupplier operations) {
         this.scheduler = scheduler;
-        BiFunction<List<FaultSpec>, ClusterState, Timetable> timetable =
-                (own, seen) -> new Timetable(own, scheduler, seen, load, scheduler::nanos, operations, scheduler::show)
-                        .standingStillWhile(scheduler::awaitsSteadyState)
-                        .healingOnLanesOf(scheduler);
+        BiFunction<List<FaultSpec>, ClusterState, Timetable> timetable = (own, seen) -> new Timetable(
+                        own, scheduler, seen, load, recoveryBound, scheduler::nanos, operations, scheduler::show)
+                .standingStillWhile(scheduler::awaitsSteadyState)
+                .healingOnLanesOf(scheduler);
         List<FaultSpec> inTurns = new ArrayList<>();
         for (FaultSpec spec : specs) {
             if (specs.stream().allMatch(TimedLanes::isIndependent)) {

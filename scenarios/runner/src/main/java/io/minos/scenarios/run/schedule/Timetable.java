@@ -1,6 +1,5 @@
 package io.minos.scenarios.run.schedule;
 
-import io.minos.checker.measure.liveness.RecoveryCheck;
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.FaultKind;
@@ -40,6 +39,7 @@ final class Timetable {
     }
 
     private final Faults faults;
+    private final Duration recoveryBound;
     private final ClusterState state;
     private final FaultPlan plan;
     private final FaultClock clock;
@@ -71,10 +71,12 @@ final class Timetable {
             Faults faults,
             ClusterState state,
             Duration load,
+            Duration recoveryBound,
             LongSupplier nanos,
             LongSupplier operations,
             Consumer<String> show) {
         this.faults = faults;
+        this.recoveryBound = recoveryBound;
         this.state = state;
         this.plan = new FaultPlan(specs, 0);
         this.clock = new FaultClock(nanos, operations);
@@ -268,7 +270,7 @@ final class Timetable {
 
     /** Whether every fault has had its turn, or else all the time that the scenario gives it. */
     boolean areThrough() {
-        if (awaitsRecovery() && recoveryNanos >= RecoveryCheck.BOUND.toNanos()) {
+        if (awaitsRecovery() && recoveryNanos >= recoveryBound.toNanos()) {
             return true;
         }
         boolean waits = awaitingRecovery

@@ -57,7 +57,12 @@ public final class MemberMonitor implements AutoCloseable {
      * @param store is null if Minos has no client of its own for the cluster
      * @param timeout of the clients' requests
      */
-    public record Subject(Capabilities cluster, @Nullable SystemUnderTest store, boolean isAttached, Duration timeout) {
+    public record Subject(
+            Capabilities cluster,
+            @Nullable SystemUnderTest store,
+            boolean isAttached,
+            Duration timeout,
+            Duration recoveryBound) {
         /** Returns nothing unless the scenario has faults, and either a blast radius or an existing cluster. */
         public static Optional<Subject> of(Scenario scenario, ClusterLifecycle cluster) {
             boolean isAttached = Place.of(scenario.cluster()).isAttached();
@@ -69,7 +74,8 @@ public final class MemberMonitor implements AutoCloseable {
             return cluster.capability(CommandAccess.class)
                     .map(CommandAccess::capabilities)
                     .or(() -> cluster.capability(Nodes.class).map(Capabilities::of))
-                    .map(members -> new Subject(members, store, isAttached, scenario.timeout()));
+                    .map(members ->
+                            new Subject(members, store, isAttached, scenario.timeout(), cluster.recoveryBound()));
         }
     }
 
@@ -79,7 +85,7 @@ public final class MemberMonitor implements AutoCloseable {
         this.console = console;
         List<String> nodes = subject.cluster().names();
         List<String> backends = subject.cluster().nodes().backends();
-        state = new SteadyState(nodes, backends, subject.isAttached(), history::timeNanos);
+        state = new SteadyState(nodes, backends, subject.isAttached(), subject.recoveryBound(), history::timeNanos);
         history.tell(this::observe);
         history.tell(writes::observe);
         for (String node : nodes) {

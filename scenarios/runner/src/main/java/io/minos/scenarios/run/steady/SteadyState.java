@@ -1,6 +1,5 @@
 package io.minos.scenarios.run.steady;
 
-import io.minos.checker.measure.liveness.RecoveryCheck;
 import io.minos.nemesis.fault.FaultSpec;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,6 +53,7 @@ public final class SteadyState implements FaultGate {
 
     private final Map<String, MemberHealth> members = new LinkedHashMap<>();
     private final boolean isAttached;
+    private final Duration recoveryBound;
     private final LongSupplier nanos;
     private final long startNanos;
     /** The targets of the faults in force, by the faults' ids. */
@@ -76,9 +76,11 @@ public final class SteadyState implements FaultGate {
      *
      * @param backends those of the nodes that have no clients
      */
-    SteadyState(List<String> nodes, List<String> backends, boolean isAttached, LongSupplier nanos) {
+    SteadyState(
+            List<String> nodes, List<String> backends, boolean isAttached, Duration recoveryBound, LongSupplier nanos) {
         nodes.forEach(node -> members.put(node, new MemberHealth(node, !backends.contains(node))));
         this.isAttached = isAttached;
+        this.recoveryBound = recoveryBound;
         this.nanos = nanos;
         startNanos = nanos.getAsLong();
     }
@@ -296,7 +298,7 @@ public final class SteadyState implements FaultGate {
         List<MemberHealth> unseen = unseenSince(sinceNanos);
         boolean recovers = unseen.stream().noneMatch(member -> member.isDown)
                 && (writesShareOutage || unseen.stream().anyMatch(MemberHealth::isRecovering));
-        Duration bound = recovers ? RecoveryCheck.BOUND : STEADY_WITHIN;
+        Duration bound = recovers ? recoveryBound : STEADY_WITHIN;
         if (now - wait.sinceNanos() >= bound.toNanos()) {
             findings.add(new Finding.Waited(wait.fault().kind().text(), now - wait.sinceNanos(), false));
             abortReason = "a fault waited " + bound.toSeconds() + " s for the steady state and was not injected: "

@@ -31,7 +31,10 @@ class HangMonitorTest {
                 (proxy, method, none) -> switch (method.getName()) {
                     case "capabilities" -> Capabilities.of((Nodes) proxy).with(StuckMembers.class, new StuckMembers());
                     case "runningNodes" -> {
-                        if (!Thread.currentThread().getName().startsWith("stack-dumps")) dumps.incrementAndGet();
+                        if (!Thread.currentThread()
+                                .getName()
+                                .startsWith("stack-dumps")) // The samples of the processors ask for the nodes too.
+                        if (!Thread.currentThread().getName().startsWith("processor-samples")) dumps.incrementAndGet();
                         yield List.of();
                     }
                     default -> Optional.empty();

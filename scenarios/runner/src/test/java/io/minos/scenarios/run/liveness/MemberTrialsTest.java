@@ -40,6 +40,11 @@ class MemberTrialsTest {
         new MemberTrials(
                         new MemberTrials.Cluster() {
                             @Override
+                            public Duration recoveryBound() {
+                                return Duration.ofSeconds(60);
+                            }
+
+                            @Override
                             public Optional<String> leader() {
                                 return Optional.of(leader).filter(name -> !name.isEmpty());
                             }

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,15 +37,37 @@ class ProcessorPressureTest {
             String name, long busy, long idle, Long stalled, double starved) throws IOException {
         var pressure = new ProcessorPressure(proc);
         write(0, 0, stalled == null ? null : 0L);
-        assertThat(pressure.atFailure(0)).isEmpty();
+        assertThat(pressure.atFailure(0, Map::of)).isEmpty();
         write(busy, idle, stalled);
 
-        assertThat(pressure.atFailure(SECOND)).isEmpty();
-        assertThat(pressure.atFailure(10 * SECOND).orElseThrow().path("starved").asDouble())
+        assertThat(pressure.atFailure(SECOND, Map::of)).isEmpty();
+        assertThat(pressure.atFailure(10 * SECOND, Map::of)
+                        .orElseThrow()
+                        .path("starved")
+                        .asDouble())
                 .isEqualTo(starved);
         write(busy + 1, idle, stalled);
-        assertThat(pressure.atFailure(100 * SECOND))
+        assertThat(pressure.atFailure(100 * SECOND, Map::of))
                 .as("another outage has begun")
                 .isEmpty();
+    }
+
+    @Test
+    void a_sample_has_the_longest_wait_of_one_thread_if_both_readings_have_the_threads() throws IOException {
+        var pressure = new ProcessorPressure(proc);
+        write(0, 0, 0L);
+        pressure.atFailure(0, Map::of);
+        write(1_000, 0, 0L);
+        assertThat(pressure.atFailure(10 * SECOND, () -> Map.of(1L, Duration.ofSeconds(50)))
+                        .orElseThrow()
+                        .has("waited"))
+                .isFalse();
+        write(2_000, 0, 0L);
+        var waits = Map.of(1L, Duration.ofSeconds(51), 2L, Duration.ofSeconds(3));
+        assertThat(pressure.atFailure(20 * SECOND, () -> waits)
+                        .orElseThrow()
+                        .path("waited")
+                        .asDouble())
+                .isEqualTo(0.3);
     }
 }

@@ -3,6 +3,7 @@ package io.minos.scenarios.run.round;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.minos.checker.check.profile.StoreTimes;
 import io.minos.checker.history.HistoryReader;
 import io.minos.checker.history.HistoryWriter;
 import io.minos.checker.measure.state.PlayedEpisode;
@@ -80,6 +81,7 @@ class RoundSeriesTest implements Faults, ClusterState, EpisodeClients {
                     case "nodes" -> List.of("n1", "n2", "n3");
                     case "isCrashed" -> crashed;
                     case "facts" -> Map.of();
+                    case "recoveryBound" -> StoreTimes.USUAL_RECOVERY;
                     case "leadingNodes" -> List.of(leader);
                     default -> Optional.empty();
                 });

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.minos.checker.check.profile.StoreTimes;
 import io.minos.checker.history.HistoryWriter;
 import io.minos.nemesis.cluster.Capabilities;
 import io.minos.nemesis.cluster.LogFiles;
@@ -89,6 +90,7 @@ class StormPlayTest implements Faults, EpisodeClients {
                 (proxy, method, arguments) -> switch (method.getName()) {
                     case "nodes" -> NODES;
                     case "facts" -> Map.of();
+                    case "recoveryBound" -> StoreTimes.USUAL_RECOVERY;
                     case "leadingNodes" -> List.of(leader);
                     case "profile" -> profile;
                     case "backends" -> List.of();

@@ -2,6 +2,7 @@ package io.minos.scenarios.run.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.check.profile.StoreTimes;
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.fault.FaultSpec;
@@ -51,7 +52,13 @@ class TimedLanesTest implements Faults {
                 Map.of(),
                 new Trigger.After(Duration.ofMillis(990)),
                 Duration.ofMillis(20));
-        new TimedLanes(List.of(cut), Duration.ofSeconds(2), schedule, ClusterState.UNKNOWN, () -> 0);
+        new TimedLanes(
+                List.of(cut),
+                Duration.ofSeconds(2),
+                StoreTimes.USUAL_RECOVERY,
+                schedule,
+                ClusterState.UNKNOWN,
+                () -> 0);
 
         for (int millis : List.of(990, 10, 10)) clock.advance(Duration.ofMillis(millis));
         List<String> byThen = List.copyOf(calls);
@@ -89,7 +96,13 @@ class TimedLanesTest implements Faults {
                   - {kind: pause, at: 0s, every: 1s, for: 10ms, overlaps: true, optional: %s}
                 """.formatted(optional));
         restart = Duration.ofSeconds(8);
-        new TimedLanes(scenario.faults(), scenario.duration(), schedule, ClusterState.UNKNOWN, () -> 0);
+        new TimedLanes(
+                scenario.faults(),
+                scenario.duration(),
+                StoreTimes.USUAL_RECOVERY,
+                schedule,
+                ClusterState.UNKNOWN,
+                () -> 0);
         while (clock.nanos() < scenario.duration().minusMillis(100).toNanos()) clock.advance(Duration.ofMillis(10));
         List<String> byThen = List.copyOf(calls);
         schedule.abort();
@@ -108,7 +121,8 @@ class TimedLanesTest implements Faults {
                 """);
         Sensor sensor = () -> Optional.of(new Moment.Seen(Optional.empty(), "snap"))
                 .filter(seen -> clock.nanos() >= eventAt.toNanos());
-        var lanes = new TimedLanes(scenario.faults(), scenario.duration(), schedule, sensor, () -> 0);
+        var lanes = new TimedLanes(
+                scenario.faults(), scenario.duration(), StoreTimes.USUAL_RECOVERY, schedule, sensor, () -> 0);
         while (clock.nanos() < scenario.duration().toNanos()) clock.advance(Duration.ofMillis(100));
         clock.release();
         schedule.end();

@@ -2,6 +2,7 @@ package io.minos.scenarios.run.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.check.profile.StoreTimes;
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.nemesis.fault.Evidence;
 import io.minos.nemesis.fault.FaultSpec;
@@ -61,6 +62,7 @@ final class TimetableTest {
                 new SlowFaults(),
                 state,
                 scenario.duration(),
+                StoreTimes.USUAL_RECOVERY,
                 () -> Duration.ofMillis(millis).toNanos(),
                 () -> millis * OPERATIONS_A_SECOND / 1000,
                 shown::add);

@@ -2,6 +2,7 @@ package io.minos.scenarios.run.steady;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.minos.checker.check.profile.StoreTimes;
 import io.minos.nemesis.fault.ClusterState;
 import io.minos.nemesis.fault.FaultSpec;
 import io.minos.scenarios.run.schedule.FaultScheduler;
@@ -322,11 +323,12 @@ class SteadyStateTest implements Faults {
 
     /** Does what the monitor and the abort of a run do. */
     private void play(String faults, int seconds) throws InterruptedException {
-        state = new SteadyState(nodes, backends, isAttached, clock::nanos);
+        state = new SteadyState(nodes, backends, isAttached, StoreTimes.USUAL_RECOVERY, clock::nanos);
         var scheduler = new FaultScheduler(this, state, clock, text -> {});
         new TimedLanes(
                 parse(faults),
                 Duration.ofSeconds(60),
+                StoreTimes.USUAL_RECOVERY,
                 scheduler,
                 new ClusterState() {
                     @Override
