@@ -11,19 +11,19 @@ import java.time.Duration;
 import java.util.OptionalDouble;
 
 /**
- * Whether a lack of processor time may explain an outage. It may if the machine had none to spare, unless the samples
- * show that neither the nodes nor Minos had to wait for it. So a node that sleeps in a deadlock is no less hung for
- * the other clusters of a hunt.
+ * Decides whether a lack of processor time may explain an outage. It may if the machine had none to spare, unless the
+ * samples show that neither the nodes nor Minos had to wait for it. So a node that sleeps in a deadlock is a violation
+ * even while the other clusters of a hunt keep the processors busy.
  *
- * @param share of the outage for which all processors were busy, or in which a task waited for one; it is 0 if that has
- *     held up nobody, and empty if the samples cover less than half of the outage
+ * @param share of the outage for which all processors were busy, or in which a task waited for one; it is 0 if neither
+ *     the nodes nor Minos were delayed, and empty if the samples cover less than half of the outage
  */
 record Starvation(OptionalDouble share) {
     static final Starvation NONE = new Starvation(OptionalDouble.of(0));
 
     private static final double STARVED_FROM = 0.8;
     /** A thread that always has work waits for a third of the time, if it shares two processors with two others. */
-    private static final double HELD_UP_FROM = 0.25;
+    private static final double DELAYED_FROM = 0.25;
 
     /** A field of the samples: its mean over the outage, and for how long they have it. */
     private record Mean(double value, long nanos) {}
@@ -39,10 +39,10 @@ record Starvation(OptionalDouble share) {
                 .mapToLong(note ->
                         overlap(note, LivenessNotes.value(note).path("nanos").asLong(), fromNanos, toNanos))
                 .sum();
-        boolean isHeldUp = waited.nanos() == 0
-                || waited.value() >= HELD_UP_FROM
-                || stalledNanos >= HELD_UP_FROM * (toNanos - fromNanos);
-        return isHeldUp ? new Starvation(OptionalDouble.of(starved.value())) : NONE;
+        boolean isDelayed = waited.nanos() == 0
+                || waited.value() >= DELAYED_FROM
+                || stalledNanos >= DELAYED_FROM * (toNanos - fromNanos);
+        return isDelayed ? new Starvation(OptionalDouble.of(starved.value())) : NONE;
     }
 
     /** Returns that of a wait which ended with this note. */

@@ -193,7 +193,7 @@ public final class HangMonitor implements AutoCloseable {
         }
     }
 
-    /** Returns nothing amid faults, where reading the nodes' threads would cost time and decide nothing. */
+    /** Returns nothing just after a fault has begun or ended, so that a storm does not pay for reading all threads. */
     private Map<Long, Duration> threadWaits() {
         Map<Long, Duration> waits = new HashMap<>();
         if (faultNanos > 0 && recorder.timeNanos() - faultNanos < SAMPLE_AFTER.toNanos()) return waits;
