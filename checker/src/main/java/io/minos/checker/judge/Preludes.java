@@ -66,9 +66,10 @@ final class Preludes {
         happenings.sort(Comparator.comparingLong(one -> one.entry().timeNanos()));
     }
 
-    /** Reads all logs, so the judge calls it only if there is an anomaly. */
+    /** Reads all logs, unless there is no anomaly. */
     static List<CheckResult> addedTo(
             List<CheckResult> results, History history, Map<String, Supplier<Stream<String>>> logs) {
+        if (results.stream().allMatch(result -> result.anomalies().isEmpty())) return results;
         Preludes preludes = new Preludes(history, logs);
         var origins = new OriginSearch(
                 history,

@@ -50,7 +50,7 @@ public final class RaftLog implements Check {
     @Override
     public boolean concerns(History history) {
         try {
-            return !RaftLogs.of(history).dumps().isEmpty() || !leaders(history).isEmpty();
+            return !RaftLogs.of(history).dumps().isEmpty() || logs.values().stream().anyMatch(log -> hasElection(history, log));
         } catch (LogPattern.TooSlow e) {
             return true;
         }
@@ -107,6 +107,14 @@ public final class RaftLog implements Check {
             if (dumps.stream().noneMatch(dump -> dump.node().equals(node.asText()))) ruling.doubt("the log of " + node.asText() + " was not read");
         }
         if (dumps.size() > 1 && compared == 0) ruling.doubt("no two logs hold an entry of the same index");
+    }
+
+    /** Reads only as far as the first election, since the check reads the whole log again. */
+    private static boolean hasElection(History history, Supplier<Stream<String>> log) {
+        LogFormat format = StoreProfile.of(history).logs();
+        try (Stream<String> lines = log.get()) {
+            return lines.anyMatch(line -> format.find(LineKind.ELECTED, line).flatMap(ElectionLines::term).isPresent());
+        }
     }
 
     private Map<Long, TreeSet<String>> leaders(History history) {

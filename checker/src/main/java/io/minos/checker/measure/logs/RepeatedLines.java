@@ -204,12 +204,13 @@ public record RepeatedLines(History history, Map<String, Supplier<Stream<String>
                 String whole = rest.next();
                 String line = NodeLogs.shortened(whole);
                 nanos = clock.nanos(line).orElse(nanos);
-                if (nanos > toNanos || NO_MESSAGE.matcher(line).lookingAt()) continue;
+                boolean isBetween = nanos >= routineNanos && nanos < fromNanos;
+                if (isBetween || nanos > toNanos || NO_MESSAGE.matcher(line).lookingAt()) continue;
                 Repeat repeat = byWords.computeIfAbsent(
                         NodeLogs.withoutNumbers(whole.substring(0, Math.min(whole.length(), DatedEntry.KEPT_MAX))),
                         absent -> new Repeat(node));
                 if (nanos != UNDATED && nanos < fromNanos) {
-                    repeat.routine |= nanos < routineNanos;
+                    repeat.routine = true;
                 } else if (repeat.count++ == 0) {
                     repeat.line = line;
                     repeat.firstNanos = nanos;
