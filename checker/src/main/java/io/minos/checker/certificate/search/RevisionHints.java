@@ -28,7 +28,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -78,8 +77,10 @@ final class RevisionHints {
 
     private final Map<String, NavigableMap<Long, Condition>> conditions = new HashMap<>();
     private final List<Listed> listings = new ArrayList<>();
-    /** The places in {@link #listings} that cover a key. The schedule asks for every uncertain key at every step. */
-    private final Map<String, List<Integer>> listingsOfKeys = new HashMap<>();
+    /** The places in {@link #listings}, by the keys that they cover. Many listings cover the same prefix. */
+    private final Map<KeySpan, List<Integer>> listingsOfSpans = new HashMap<>();
+    /** Those of them that cover a key. The schedule asks for every uncertain key at every step. */
+    private final Map<String, List<List<Integer>>> listingsOfKeys = new HashMap<>();
 
     private final LongStream.Builder mentioned = LongStream.builder();
     private final List<Long> milestones;
@@ -100,6 +101,11 @@ final class RevisionHints {
             if (candidate.operation != null) read(candidate, candidate.operation);
         }
         listings.sort(Comparator.comparingLong(Listed::revision));
+        for (int place = 0; place < listings.size(); place++) {
+            listingsOfSpans
+                    .computeIfAbsent(listings.get(place).listing.keys(), absent -> new ArrayList<>())
+                    .add(place);
+        }
         milestones = mentioned.build().sorted().boxed().toList();
     }
 
@@ -399,10 +405,13 @@ final class RevisionHints {
                 .map(Map.Entry::getValue)
                 .orElse(null);
         int from = SequentialStore.countWhile(listings, one -> one.revision < revision);
-        List<Integer> places = listingsOfKeys.computeIfAbsent(key, this::listingsOf);
-        int next = SequentialStore.countWhile(places, place -> place < from);
-        if (next < places.size() && places.get(next) < from + LISTINGS_AHEAD_MAX) {
-            Listed listed = listings.get(places.get(next));
+        int nearest = Integer.MAX_VALUE;
+        for (List<Integer> places : listingsOfKeys.computeIfAbsent(key, this::listingsOf)) {
+            int next = SequentialStore.countWhile(places, place -> place < from);
+            if (next < places.size()) nearest = Math.min(nearest, places.get(next));
+        }
+        if (nearest < from + LISTINGS_AHEAD_MAX) {
+            Listed listed = listings.get(nearest);
             if (single == null || single.revision > listed.revision) {
                 return new Sighting(
                         listed.revision,
@@ -415,12 +424,12 @@ final class RevisionHints {
         return single;
     }
 
-    private List<Integer> listingsOf(String key) {
+    private List<List<Integer>> listingsOf(String key) {
         return !contract.isListed().test(key)
                 ? List.of()
-                : IntStream.range(0, listings.size())
-                        .filter(place -> listings.get(place).listing.keys().contains(key))
-                        .boxed()
+                : listingsOfSpans.entrySet().stream()
+                        .filter(span -> span.getKey().contains(key))
+                        .map(Map.Entry::getValue)
                         .toList();
     }
 }
