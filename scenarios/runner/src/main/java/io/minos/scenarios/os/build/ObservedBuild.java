@@ -52,6 +52,9 @@ final class ObservedBuild {
     /** How the record spells each of them. */
     private final Map<Path, String> spellings = new HashMap<>();
 
+    /** Each start of a node reports the same uses again, and only the first report of a use tells anything. */
+    private final Set<Map.Entry<Use, String>> reported = new HashSet<>();
+
     private final Set<Path> tools = new HashSet<>();
     private final Set<Path> generatedPrograms = new TreeSet<>();
     private String unseen = "";
@@ -80,6 +83,8 @@ final class ObservedBuild {
     }
 
     void add(Use use, String text) {
+        if (reported.size() > PATHS_MAX) reported.clear();
+        if (!reported.add(Map.entry(use, text))) return;
         Matcher bytecode = BYTECODE.matcher(text);
         if (use == Use.UNSEEN) {
             unseen = text;
@@ -99,8 +104,8 @@ final class ObservedBuild {
     }
 
     private void add(Use use, Path given, boolean isLegible) {
-        Path path =
-                source.home().resolve(RecordedBuild.key(given, source.home())).normalize();
+        String spelling = RecordedBuild.key(given, source.home());
+        Path path = source.home().resolve(spelling).normalize();
         Path real = MachineFiles.real(path);
         hasServer |= use == Use.BIND;
         if (output.stream().anyMatch(directory -> path.startsWith(directory) || real.startsWith(directory))) {
@@ -126,7 +131,7 @@ final class ObservedBuild {
             if (isTool && isFirstStart && Files.exists(real)) {
                 tools.add(real);
             }
-            spellings.putIfAbsent(path, RecordedBuild.key(given, source.home()));
+            spellings.putIfAbsent(path, spelling);
             if (isFirstStart) {
                 addInterpreter(path);
             }
@@ -248,7 +253,8 @@ final class ObservedBuild {
     }
 
     private String key(Path path) {
-        return spellings.getOrDefault(path, RecordedBuild.key(path, source.home()));
+        String known = spellings.get(path);
+        return known != null ? known : RecordedBuild.key(path, source.home());
     }
 
     private Optional<Entry> entry(SeenFile file) {

@@ -121,8 +121,9 @@ record RecordedBuild(
 
     /** Returns how a record spells an absolute path. It keeps symbolic links, which may be pointed elsewhere. */
     static String key(Path path, Path home) {
-        Path plain = MachineFiles.real(path).equals(MachineFiles.real(path.normalize()))
-                ? path.normalize()
+        Path normal = path.normalize();
+        Path plain = normal.equals(path) || MachineFiles.real(path).equals(MachineFiles.real(normal))
+                ? normal
                 : MachineFiles.real(path);
         for (Path above = plain.startsWith(home) ? plain : path; above != null; above = above.getParent()) {
             if (above.equals(home)
