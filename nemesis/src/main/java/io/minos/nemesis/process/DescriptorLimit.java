@@ -46,13 +46,22 @@ public final class DescriptorLimit implements Consumer<Event> {
         }
     }
 
-    /** The kernel gives out the lowest free number, so high ones show a full table. A look at them needs none. */
+    /**
+     * The kernel gives out the lowest free number, so high ones show a full table. A look at them needs none. While the
+     * number in the middle is free, the next descriptor is no higher, and one look is enough.
+     */
     private static boolean isNear() {
-        return LIMIT.stream()
-                .anyMatch(limit -> LongStream.range(limit - RESERVE, limit)
-                                .filter(number -> new File("/proc/self/fd/" + number).exists())
+        if (LIMIT.isEmpty()) return false;
+        long limit = LIMIT.getAsLong();
+        return isTaken(limit / 2)
+                && LongStream.range(limit - RESERVE, limit)
+                                .filter(DescriptorLimit::isTaken)
                                 .count()
-                        > TAKEN_MAX);
+                        > TAKEN_MAX;
+    }
+
+    private static boolean isTaken(long descriptor) {
+        return new File("/proc/self/fd/" + descriptor).exists();
     }
 
     /**
