@@ -61,7 +61,7 @@ public record Message(String src, String dest, ObjectNode body, long id) {
 
     /** The same as a request, which an answer names. */
     public Message asking(long id) {
-        return new Message(src, dest, body.deepCopy().put(MSG_ID, id));
+        return new Message(src, dest, body.objectNode().<ObjectNode>setAll(body).put(MSG_ID, id));
     }
 
     /** The same as the network delivers it. */

@@ -4,9 +4,9 @@ import io.minos.format.output.Artifacts;
 import io.minos.nemesis.process.FileWatch;
 import io.minos.nemesis.process.TiedProcess;
 import io.minos.nemesis.threads.Daemons;
+import io.minos.nemesis.threads.Deadline;
 import io.minos.nemesis.threads.Waits;
 import io.minos.scenarios.logs.assertion.AssertionCollector;
-import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.EOFException;
@@ -22,9 +22,13 @@ import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** A program whose input and output are messages, one a line, and whose errors go to a log. Thread-safe. */
 public final class TalkingProgram implements Closeable {
@@ -33,6 +37,8 @@ public final class TalkingProgram implements Closeable {
     private static final int UNREAD_MAX = 64;
 
     private static final int SHOWN_MAX = 120;
+    private static final int CHUNK_BYTES = 8 << 10;
+    private static final Executor SOON = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS, Runnable::run);
     /** No line is empty. */
     private static final Line END = new Line("", false);
     /** No line is blank either. Nothing is read after it. */
@@ -46,6 +52,10 @@ public final class TalkingProgram implements Closeable {
     /** One for each character that may wait in {@code lines}. */
     private final Semaphore room = new Semaphore(LINE_BYTES_MAX);
 
+    /** The deadline of the exchange whose line is being written. */
+    private final AtomicReference<@Nullable Deadline> sending = new AtomicReference<>();
+
+    private final AtomicBoolean isWatched = new AtomicBoolean();
     private final Thread reader;
 
     private TalkingProgram(TiedProcess process) {
@@ -88,17 +98,30 @@ public final class TalkingProgram implements Closeable {
      * program that has not even taken the line by then is killed, since nothing else ends a write to a full pipe.
      */
     public <T> Optional<T> exchange(String line, Duration within, Function<String, T> parser) throws IOException {
-        long endNanos = System.nanoTime() + within.toNanos();
-        var sent = new CompletableFuture<Boolean>().completeOnTimeout(false, within.toNanos(), TimeUnit.NANOSECONDS);
-        sent.thenAccept(inTime -> {
-            if (!inTime) process.root().destroyForcibly();
-        });
+        Deadline deadline = Deadline.after(within);
+        sending.set(deadline);
+        watchSending();
         try {
             sendLine(line);
         } catch (IOException e) {
             // It has ended, and its output tells how.
         }
-        return sent.complete(true) ? next(Duration.ofNanos(endNanos - System.nanoTime()), parser) : Optional.empty();
+        return sending.compareAndSet(deadline, null) ? next(deadline.left(), parser) : Optional.empty();
+    }
+
+    /** One timer serves many exchanges, since setting one for each would wake another thread every time. */
+    private void watchSending() {
+        if (isWatched.getAndSet(true)) return;
+        SOON.execute(() -> {
+            isWatched.set(false);
+            Deadline deadline = sending.get();
+            if (deadline == null) return;
+            if (!deadline.hasPassed()) {
+                watchSending();
+            } else if (sending.compareAndSet(deadline, null)) {
+                process.root().destroyForcibly();
+            }
+        });
     }
 
     private synchronized void sendLine(String line) throws IOException {
@@ -155,26 +178,33 @@ public final class TalkingProgram implements Closeable {
     }
 
     private void read() {
-        try (InputStream output = new BufferedInputStream(process.root().getInputStream())) {
-            var line = new ByteArrayOutputStream();
-            for (int next = output.read(); next >= 0; next = output.read()) {
-                if (next == '\n' || next == '\r') {
-                    take(line, false);
-                } else if (line.size() < LINE_BYTES_MAX) {
-                    line.write(next);
-                } else {
-                    line.reset();
-                    lines.put(TOO_LONG);
-                    break;
-                }
-            }
-            take(line, true);
+        try (InputStream output = process.root().getInputStream()) {
+            readLines(output);
         } catch (IOException e) {
             // closed, which is an end as well
         } catch (InterruptedException e) {
             return; // nobody asks any more
         }
         tellEnd();
+    }
+
+    private void readLines(InputStream output) throws IOException, InterruptedException {
+        var line = new ByteArrayOutputStream();
+        byte[] chunk = new byte[CHUNK_BYTES];
+        for (int length = output.read(chunk); length >= 0; length = output.read(chunk)) {
+            int end;
+            for (int start = 0; start < length; start = end + 1) {
+                end = start;
+                while (end < length && chunk[end] != '\n' && chunk[end] != '\r') end++;
+                if (line.size() + end - start > LINE_BYTES_MAX) {
+                    lines.put(TOO_LONG);
+                    return;
+                }
+                line.write(chunk, start, end - start);
+                if (end < length) take(line, false);
+            }
+        }
+        take(line, true);
     }
 
     private void take(ByteArrayOutputStream line, boolean isCutOff) throws InterruptedException {
