@@ -81,6 +81,9 @@ public final class Hunt implements AutoCloseable {
         private Optional<DrawnScenario> scenario = Optional.empty();
         private @Nullable RuntimeException drawFailure;
         private boolean measures;
+        /** When it was last seen to send its load. */
+        private long loadNanos = startNanos;
+
         private volatile boolean hasNodes = true;
         private volatile long stoppedNanos;
         /** Whether it still had its nodes when the time was up. */
@@ -507,8 +510,11 @@ public final class Hunt implements AutoCloseable {
     private void lookAtLoad() {
         long millis = since(lookedNanos).toMillis();
         lookedNanos += TimeUnit.MILLISECONDS.toNanos(millis);
-        directory.addEffort(
-                HuntEffort.ofLoad(open.stream().anyMatch(run -> run.hasNodes && runner.isUnderLoad(run.seed)), millis));
+        List<OpenRun> loaded = open.stream()
+                .filter(run -> run.hasNodes && runner.isUnderLoad(run.seed))
+                .toList();
+        loaded.forEach(run -> run.loadNanos = lookedNanos);
+        directory.addEffort(HuntEffort.ofLoad(!loaded.isEmpty(), millis));
     }
 
     private Optional<String> whyOver() {
@@ -624,6 +630,7 @@ public final class Hunt implements AutoCloseable {
     private void measure(OpenRun run) {
         Duration judging = run.hasNodes ? Duration.ZERO : since(run.stoppedNanos);
         clock.judged(judging);
+        if (!run.hasNodes) clock.stopped(Duration.ofNanos(run.stoppedNanos - run.loadNanos));
         boolean sweeps =
                 run.scenario.filter(drawn -> !drawn.scenario().sweep().isZero()).isPresent();
         addEffort(HuntEffort.ofPhase("judging", judging)
