@@ -66,6 +66,8 @@ final class ClusterMemory {
             hasTold = true;
             notices.accept("Memory limits the clusters at once to " + running + ": " + lack.get() + ".");
         }
+        // The new cluster shares the heap's next peak, although nobody may ask again while it runs.
+        if (lack.isEmpty()) runningMax = Math.max(runningMax, running + 1);
         return lack.isEmpty();
     }
 

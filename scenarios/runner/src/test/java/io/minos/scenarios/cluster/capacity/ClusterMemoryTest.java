@@ -58,6 +58,15 @@ class ClusterMemoryTest {
     }
 
     @Test
+    void a_peak_that_two_clusters_have_caused_is_not_charged_to_one() {
+        assertThat(memory.hasRoom(1)).isTrue();
+
+        heapMib = 300;
+        assertThat(memory.hasRoom(1)).isTrue();
+        assertThat(memory.hasRoom(3)).isFalse();
+    }
+
+    @Test
     void the_tightest_cgroup_counts_and_its_page_cache_is_available() throws IOException {
         var available = new AvailableMemory(root);
         assertThat(available.bytes()).isEqualTo(Long.MAX_VALUE);
