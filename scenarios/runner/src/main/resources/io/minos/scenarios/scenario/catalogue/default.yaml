@@ -15,11 +15,11 @@ workloads:
   - {kind: sessions}            # each client writes on one node, and reads its write on the next
   - {kind: watch, streams: 6, old: 2, perStream: 3, slow: 1}
 
-concurrency: 12
-rate: 300               # operations a second
+concurrency: 24
+rate: 900               # operations a second
 timeout: 3s
 compactEvery: 10s
-duration: 27s
+duration: 20s
 
 faults:                 # injecting and healing take time too, so the run lasts longer than its duration
   - {kind: partition, target: leader, at: 1s, for: 2500ms}
