@@ -20,7 +20,8 @@ import picocli.CommandLine.Parameters;
         name = "overhead",
         description = {
             "Measures how long Minos itself makes you wait, and how much heap it needs.",
-            "It runs whole commands. 'minos bench driver' measures the load."
+            "It runs whole commands, among them the default run, a sweep and a hunt of 150 s, and needs python3. "
+                    + "'minos bench driver' measures the load."
         },
         footer = {"  minos bench overhead", "  minos bench overhead etcd:/opt/etcd/etcd --against ../older/minos"})
 final class BenchOverheadCommand extends Subcommand {

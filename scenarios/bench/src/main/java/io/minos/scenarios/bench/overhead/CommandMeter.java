@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 record CommandMeter(Path scratch, Duration timeout) {
     private static final Duration GRACE = Duration.ofSeconds(10);
     private static final int POLL_MILLIS = 10;
-    private static final int TAIL_BYTES = 1 << 14;
+    private static final int TAIL_BYTES = 1 << 16;
     private static final int WORST_VERDICT = 2;
     /** G1 collects the whole heap if it has made no collection for 200 ms, and so large a nursery needs none. */
     private static final String FULL_COLLECTIONS =
@@ -35,13 +35,30 @@ record CommandMeter(Path scratch, Duration timeout) {
         }
     }
 
+    /** The seconds from the start of a run until its load begins, and until it ends. */
+    record Milestones(double load, double end) {}
+
+    Milestones milestones(List<String> run, Path history) throws IOException, InterruptedException {
+        long start = System.nanoTime();
+        try (BenchProcess launcher = start(run, Map.of())) {
+            boolean running = true;
+            while (running && !hasEntered("load", history)) {
+                running = goesOn(launcher.process(), start + timeout.toNanos());
+            }
+            long load = System.nanoTime();
+            awaitVerdict(launcher, run);
+            if (!running) throw new IOException("the beginning of the load was not seen in " + history);
+            return new Milestones((load - start) / 1e9, (System.nanoTime() - start) / 1e9);
+        }
+    }
+
     /** Returns the processor time in seconds that a run's JVM uses after the last request, with all of its threads. */
     double secondsToJudge(List<String> run, Path history) throws IOException, InterruptedException {
         long deadline = System.nanoTime() + timeout.toNanos();
         try (BenchProcess launcher = start(run, Map.of())) {
             Process process = launcher.process();
             boolean running = true;
-            while (running && !isDone(history)) {
+            while (running && !hasEntered("done", history)) {
                 running = goesOn(process, deadline);
             }
             List<ProcessHandle> jvm = process.children().toList();
@@ -124,14 +141,14 @@ record CommandMeter(Path scratch, Duration timeout) {
                 .sum();
     }
 
-    /** Only the nodes' exits and their Raft logs follow the last phase, so it shows near the end of the file. */
-    private static boolean isDone(Path history) throws IOException {
+    /** Looks only near the end of the file, which is enough while few lines have followed the phase. */
+    private static boolean hasEntered(String phase, Path history) throws IOException {
         if (Files.notExists(history)) {
             return false;
         }
         try (InputStream in = Files.newInputStream(history)) {
             in.skipNBytes(Math.max(0, Files.size(history) - TAIL_BYTES));
-            return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1).contains("{\"name\":\"done\"}");
+            return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1).contains("{\"name\":\"" + phase + "\"}");
         }
     }
 }

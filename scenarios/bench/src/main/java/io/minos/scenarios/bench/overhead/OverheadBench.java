@@ -1,25 +1,21 @@
 package io.minos.scenarios.bench.overhead;
 
-import io.minos.checker.judge.Judge;
 import io.minos.checker.judge.JudgementFile;
 import io.minos.nemesis.process.JavaCommand;
 import io.minos.reports.Reports;
+import io.minos.scenarios.bench.overhead.Table.Sample;
 import io.minos.scenarios.os.FileTrees;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Measures what Minos adds to a test. Several installations take turns, so a disturbance hits all of them. */
+/** Measures what Minos adds to a test. */
 public final class OverheadBench {
     private static final int SHORT_LOAD_SECONDS = 3;
     private static final int CHECKS_PER_ROUND = 5;
@@ -46,92 +42,163 @@ public final class OverheadBench {
     private static final String TRACED =
             "{kind: io-point, at: 1ms, for: 8s, optional: true, parameters: {call: rename, count: 1000000}}";
 
-    /** @param detail the figures of which the value is the ratio */
-    private record Sample(double value, String detail) {}
+    /** The load of the Python store, which {@code minos init} has written beside this file. */
+    private static final String PYTHON_NODE = """
+            name: python-node
+            cluster:
+              nodes: 1
+              start: python3 store.py {name} {host} {port} {peer-port} none {data}
+              adapter: python3 adapter.py {host} {port}
+            workloads: [{kind: register}]
+            concurrency: 3
+            rate: 100
+            duration: 4s
+            """;
 
-    private interface Measurement {
-        Sample of(String launcher) throws IOException, InterruptedException;
-    }
+    private static final int PYTHON_CLIENTS = 3;
+    /** It ends before the power cut of {@link #RECORDED} begins. */
+    private static final Duration WINDOW = Duration.ofMillis(7_500);
 
-    private final List<Path> launchers;
+    private static final Duration HUNT = Duration.ofSeconds(150);
+
+    private final Table table;
     private final String target;
     private final Duration load;
     private final Path scratch;
     private final Path shortRun;
     private final Path fullRun;
+    private final Path project;
     private final CommandMeter meter;
-    private final Consumer<String> out;
 
     /** @param load the duration of the load at {@code rate: max} */
     public OverheadBench(List<Path> launchers, String target, Duration load, Path scratch, Consumer<String> out) {
-        this.launchers = launchers;
+        table = new Table(launchers, out);
         this.target = target;
         this.load = load;
         this.scratch = scratch;
-        this.out = out;
         shortRun = scratch.resolve("short");
         fullRun = scratch.resolve("full");
+        project = scratch.resolve("python").toAbsolutePath();
         meter = new CommandMeter(scratch, load.plus(PATIENCE));
     }
 
     /** Prints the median of each measurement for each launcher. */
     public void run(int rounds) throws IOException, InterruptedException {
+        commands(rounds);
+        runs(rounds);
+        Path python = Files.writeString(project.resolve("python-node.yaml"), PYTHON_NODE);
+        table.row(
+                "Throughput of a Python adapter, over that of the same adapter driven directly",
+                rounds,
+                launcher -> adapter(launcher, python));
+        var searches = new SearchRows(meter, scratch.resolve("search"));
+        table.row(
+                "Crash states a minute, in a sweep of a small Python store",
+                rounds,
+                launcher -> searches.sweep(launcher, python));
+        table.rows(
+                List.of(
+                        "Effective faults a minute, in a hunt",
+                        "Processor time of Minos over that of the nodes, in that hunt"),
+                1,
+                launcher -> searches.hunt(launcher, target, HUNT));
+    }
+
+    private void commands(int rounds) throws IOException, InterruptedException {
         List<String> emptyJvm = emptyJvm();
         Path tiny = Files.writeString(scratch.resolve("tiny.edn"), TINY_HISTORY);
-        measure(
+        table.row(
                 "Check of a tiny history, over the start of an empty JVM",
                 rounds * CHECKS_PER_ROUND,
-                launcher -> ratio(
+                launcher -> Sample.ofSeconds(
                         meter.seconds(List.of(launcher, "check", tiny.toString(), "--model", "register")),
-                        meter.seconds(emptyJvm),
-                        ""));
+                        meter.seconds(emptyJvm)));
         for (String command : List.of("scenarios", "faults", "targets", "run --dry-run")) {
-            measure(
+            table.row(
                     "minos " + command + ", over the start of an empty JVM",
                     rounds,
-                    launcher -> ratio(
+                    launcher -> Sample.ofSeconds(
                             meter.seconds(Stream.concat(Stream.of(launcher), Stream.of(command.split(" ")))
                                     .toList()),
-                            meter.seconds(emptyJvm),
-                            ""));
+                            meter.seconds(emptyJvm)));
         }
-        measure(
+        table.row("minos init, over the start of an empty JVM", rounds, launcher -> {
+            FileTrees.delete(project);
+            return Sample.ofSeconds(
+                    meter.seconds(List.of(launcher, "init", project.toString())), meter.seconds(emptyJvm));
+        });
+    }
+
+    private void runs(int rounds) throws IOException, InterruptedException {
+        table.rows(
+                List.of(
+                        "The default run: seconds to its first request",
+                        "The default run: seconds to its verdict",
+                        "The default run: operations checked"),
+                1,
+                this::defaultRun);
+        table.row(
                 "Command to verdict, over a short load",
                 rounds,
-                launcher -> ratio(
+                launcher -> Sample.ofSeconds(
                         meter.seconds(
                                 runCommand(launcher, "smoke", shortRun, "--time-limit", SHORT_LOAD_SECONDS + "s")),
-                        SHORT_LOAD_SECONDS,
-                        ""));
-        measure("Processor time to judge and report, over a load at rate max", rounds, this::judging);
-        measure("Peak heap while judging and reporting, in KB for each operation", 1, this::heap);
-        measure("Processor time of Minos over that of one node, in a short run at rate max", rounds, launcher -> {
-            CommandMeter.Shares seconds = meter.processorSeconds(busyNode(launcher, ""));
-            return ratio(seconds.jvm(), seconds.others(), "");
-        });
-        measure(
-                "Throughput of a node under the recorder, over that of a bare node",
+                        SHORT_LOAD_SECONDS));
+        table.row("Processor time to judge and report, over a load at rate max", rounds, this::judging);
+        table.row("Peak heap while judging and reporting, in KB for each operation", 1, this::heap);
+        table.rows(
+                List.of(
+                        "Processor time of Minos over that of one node, in a short run at rate max",
+                        "Throughput of a node under the recorder, over that of a bare node",
+                        "Throughput of a node under the tracer, over that of a bare node"),
                 rounds,
-                launcher -> throughputWith(launcher, RECORDED));
-        measure(
-                "Throughput of a node under the tracer, over that of a bare node",
-                rounds,
-                launcher -> throughputWith(launcher, TRACED));
+                this::busyNodes);
     }
 
-    private Sample throughputWith(String launcher, String fault) throws IOException, InterruptedException {
-        double bare = throughput(launcher, "");
-        double hindered = throughput(launcher, fault);
-        return new Sample(
-                hindered / bare, String.format(Locale.ROOT, "%,.0f over %,.0f operations a second", hindered, bare));
+    private List<Sample> defaultRun(String launcher) throws IOException, InterruptedException {
+        FileTrees.delete(shortRun);
+        CommandMeter.Milestones seconds = meter.milestones(
+                List.of(launcher, "run", "--seed", "1", "--out", shortRun.toString()),
+                shortRun.resolve(Reports.HISTORY));
+        return List.of(
+                new Sample(seconds.load(), ""), new Sample(seconds.end(), ""), new Sample(operations(shortRun), ""));
     }
 
-    private double throughput(String launcher, String fault) throws IOException, InterruptedException {
-        meter.seconds(busyNode(launcher, fault));
-        if (JudgementFile.read(shortRun.resolve(Reports.RESULT)).run().get(Judge.RATE_REACHED) instanceof Number rate) {
-            return rate.doubleValue();
+    private List<Sample> busyNodes(String launcher) throws IOException, InterruptedException {
+        CommandMeter.Shares seconds = meter.processorSeconds(busyNode(launcher, ""));
+        double bare = Throughput.of(shortRun, WINDOW);
+        return List.of(
+                Sample.ofSeconds(seconds.jvm(), seconds.others()),
+                Sample.ofRates(throughput(busyNode(launcher, RECORDED)), bare),
+                Sample.ofRates(throughput(busyNode(launcher, TRACED)), bare));
+    }
+
+    private Sample adapter(String launcher, Path scenario) throws IOException, InterruptedException {
+        FileTrees.delete(shortRun);
+        double driven = throughput(List.of(
+                launcher,
+                "run",
+                scenario.toString(),
+                "--rate",
+                "max",
+                "--time-limit",
+                "8s",
+                "--seed",
+                "1",
+                "--out",
+                shortRun.toString()));
+        Path data = Files.createTempDirectory(Path.of("/dev/shm"), "minos-bench-");
+        try {
+            return Sample.ofRates(
+                    driven, new DirectAdapters(project, PYTHON_CLIENTS).operationsPerSecond(data, WINDOW));
+        } finally {
+            FileTrees.delete(data);
         }
-        throw new IOException("the load of " + shortRun + " did not end, so its throughput is not known");
+    }
+
+    private double throughput(List<String> run) throws IOException, InterruptedException {
+        meter.seconds(run);
+        return Throughput.of(shortRun, WINDOW);
     }
 
     private List<String> busyNode(String launcher, String fault) throws IOException {
@@ -143,8 +210,9 @@ public final class OverheadBench {
         double seconds = meter.secondsToJudge(
                 runCommand(launcher, "smoke", fullRun, "--rate", "max", "--time-limit", load.toMillis() + "ms"),
                 fullRun.resolve(Reports.HISTORY));
-        return ratio(
-                seconds, load.toMillis() / 1e3, String.format(Locale.ROOT, ", %,d operations", operations(fullRun)));
+        Sample ratio = Sample.ofSeconds(seconds, load.toMillis() / 1e3);
+        return new Sample(
+                ratio.value(), String.format(Locale.ROOT, "%s, %,d operations", ratio.detail(), operations(fullRun)));
     }
 
     /** The short run shows how much of the heap does not depend on the history. */
@@ -160,31 +228,6 @@ public final class OverheadBench {
                         operations(fullRun),
                         small >> 20,
                         operations(shortRun)));
-    }
-
-    private void measure(String title, int rounds, Measurement measurement) throws IOException, InterruptedException {
-        out.accept(title);
-        Map<Path, List<Sample>> samples = new LinkedHashMap<>();
-        for (int round = 0; round < rounds; round++) {
-            for (Path launcher : launchers) {
-                samples.computeIfAbsent(launcher, absent -> new ArrayList<>()).add(measurement.of(launcher.toString()));
-            }
-        }
-        samples.forEach((launcher, all) -> {
-            all.sort(Comparator.comparingDouble(Sample::value));
-            Sample median = all.get(all.size() / 2);
-            out.accept(String.format(
-                            Locale.ROOT,
-                            "%8.2f  %-48s %s",
-                            median.value(),
-                            median.detail(),
-                            samples.size() > 1 ? launcher : "")
-                    .stripTrailing());
-        });
-    }
-
-    private static Sample ratio(double seconds, double over, String more) {
-        return new Sample(seconds / over, String.format(Locale.ROOT, "%.3g s over %.3g s%s", seconds, over, more));
     }
 
     private List<String> runCommand(String launcher, String scenario, Path directory, String... options)
