@@ -13,6 +13,7 @@ import io.minos.format.Mapping;
 import io.minos.format.Section;
 import io.minos.format.Types;
 import java.net.URL;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -187,6 +188,13 @@ public final class StoreProfile {
 
     public StoreTimes time() {
         return time;
+    }
+
+    /** Returns this profile with another {@code time.recovery}, which must be within that key's limits. */
+    public StoreProfile recoveringWithin(Duration bound) {
+        ObjectNode changed = copy();
+        changed.withObjectProperty(TIME.name()).put(StoreTimes.RECOVERY.name(), bound.toMillis() + "ms");
+        return ofCopy(changed);
     }
 
     private boolean describes(String name) {

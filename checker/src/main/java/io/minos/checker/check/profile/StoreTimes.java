@@ -15,6 +15,8 @@ public record StoreTimes(
         Optional<Duration> catchUp,
         Duration recovery) {
     public static final Duration USUAL_RECOVERY = Duration.ofSeconds(60);
+    /** It leaves room for an election and a few requests that time out. */
+    public static final Duration RECOVERY_MIN = Duration.ofSeconds(10);
 
     static final Section<StoreTimes> SECTION = new Section<>("time", StoreTimes::read);
     private static final Key<Duration> START = SECTION.key(
@@ -41,10 +43,9 @@ public record StoreTimes(
                             + " longer partial outage is a violation.")
             .byDefault("three times `electionTimeout`, and at least `3s`");
 
-    /** The floor leaves room for an election and a few requests that time out. */
-    private static final Key<Duration> RECOVERY = SECTION.key(
+    static final Key<Duration> RECOVERY = SECTION.key(
                     "recovery",
-                    Types.duration(Duration.ofSeconds(10), Duration.ofMinutes(5)),
+                    Types.duration(RECOVERY_MIN, Duration.ofMinutes(5)),
                     "Once every fault is healed, every node must serve again within this time. A run waits so long for a"
                             + " cluster that hangs.")
             .orElse(USUAL_RECOVERY);

@@ -48,6 +48,8 @@ public record ClusterSpec(
         Optional<String> bypass,
         Map<String, String> imposedFlags,
         List<WorkloadDefinition> workloads) {
+    private static final Set<Capability> WITHIN_NODES =
+            Set.of(Capability.PROCESSES, Capability.DISKS, Capability.CLOCKS);
 
     public ClusterSpec(
             StoreProgram program,
@@ -110,10 +112,10 @@ public record ClusterSpec(
                 || (fault.kind() == FaultKind.IO_POINT && fault.kindsToCover().contains(FaultKind.DISK_FULL));
     }
 
-    /** Returns the same cluster with disks that can lose power. */
-    public ClusterSpec withPowerCuts() {
+    /** Returns the same cluster with what this kind of fault needs too. */
+    public ClusterSpec preparedFor(FaultKind kind) {
         Set<FaultKind> kinds = new TreeSet<>(faults);
-        kinds.add(FaultKind.POWER_CUT);
+        kinds.add(kind);
         return new ClusterSpec(
                 program, cluster, directory, toxiproxy, random, kinds, fillsQuota, bypass, imposedFlags, workloads);
     }
@@ -194,6 +196,16 @@ public record ClusterSpec(
     /** Returns whether the nodes' data is on disks of Minos's. Containers get those only if a fault needs them. */
     boolean hasDisks() {
         return !(program instanceof ComposeProgram) || needs(Capability.DISKS);
+    }
+
+    /**
+     * Returns whether the clients can do without the proxies, because every fault acts within a node. A JUnit test has
+     * no workloads, and may inject network faults that it has not declared.
+     */
+    boolean hasDirectClients() {
+        return !workloads.isEmpty()
+                && toxiproxy.isEmpty()
+                && faults.stream().allMatch(kind -> WITHIN_NODES.containsAll(kind.needs()));
     }
 
     /** Returns whether one of the run's faults needs this capability. */

@@ -3,6 +3,7 @@ package io.minos.scenarios.cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.check.profile.LogFormat;
+import io.minos.checker.check.profile.StoreProfile;
 import io.minos.checker.history.Action;
 import io.minos.checker.history.CustomAction;
 import io.minos.checker.history.F;
@@ -129,6 +130,7 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
     private final MovableNodes movable;
     private final Map<Class<?>, Object> attached = new ConcurrentHashMap<>();
     private final PortLedger ports;
+    private volatile StoreProfile profile;
     private volatile @Nullable Journal journal;
     /** It is watched only if the store announces all of its own connections, which would else count as a bypass. */
     private volatile DirectAccess directAccess = DirectAccess.UNWATCHED;
@@ -140,6 +142,7 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
     /** Chooses ports and sets up the network and the disks. It starts no node yet. */
     public ManagedCluster(ClusterSpec spec) throws IOException {
         this.spec = spec;
+        profile = ProgramProfile.of(spec.program().profile()).whole();
         digest = CompletableFuture.supplyAsync(
                 () -> Sha256.factsOfBuild(spec.program()), task -> Daemons.start("digest", task));
         // This comes before ports are chosen: a program may take a while to answer, and others take ports meanwhile.
@@ -178,7 +181,7 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
             directAccess = placement.directAccess();
             return directAccess;
         });
-        processes = new NodeLifecycle(roster, store, placement, recoveryBound());
+        processes = new NodeLifecycle(roster, store, placement, this::recoveryBound);
         movable = new MovableNodes(roster, store, placement, processes, ports.given());
         Capabilities all = withStore(placement.stackOn(withProcesses()))
                 .with(NodeStates.class, movable)
@@ -502,14 +505,17 @@ public class ManagedCluster implements SystemUnderTest, NodeInspection, CommandA
 
     @Override
     public Duration recoveryBound() {
-        return ProgramProfile.of(spec.program().profile()).whole().time().recovery();
+        return profile.time().recovery();
+    }
+
+    /** Replaces the profile's time for a recovery, for the run and for its judge. Call it before the run begins. */
+    public void recoverWithin(Duration bound) {
+        profile = profile.recoveringWithin(bound);
     }
 
     @Override
     public Optional<JsonNode> profile() {
-        return spec.program()
-                .profile()
-                .map(file -> ProgramProfile.of(Optional.of(file)).whole().copy());
+        return profile.equals(StoreProfile.EMPTY) ? Optional.empty() : Optional.of(profile.copy());
     }
 
     @Override

@@ -20,7 +20,6 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +52,7 @@ final class NodeLifecycle implements Processes {
     private final StoreNodes store;
     private final Placement placement;
     /** A node that is given up before the bound of its recovery could not be shown to be stuck. */
-    private final Duration restartWithin;
+    private final Supplier<Duration> recoveryBound;
 
     private final Map<String, List<Long>> crashesNanos = new ConcurrentHashMap<>();
     private final StuckMembers stuckMembers = new StuckMembers();
@@ -68,8 +68,8 @@ final class NodeLifecycle implements Processes {
     /** How long each node usually takes to answer after its start. */
     private final Map<String, Long> startsNanos = new ConcurrentHashMap<>();
 
-    NodeLifecycle(Roster roster, StoreNodes store, Placement placement, Duration recoveryBound) {
-        restartWithin = Collections.max(List.of(READY_WITHIN, recoveryBound.plus(recoveryBound.dividedBy(2))));
+    NodeLifecycle(Roster roster, StoreNodes store, Placement placement, Supplier<Duration> recoveryBound) {
+        this.recoveryBound = recoveryBound;
         this.roster = roster;
         this.store = store;
         this.placement = placement;
@@ -293,7 +293,7 @@ final class NodeLifecycle implements Processes {
 
     @Override
     public void start(String node) throws IOException {
-        stuckMembers.await(node, () -> start(node, restartWithin));
+        stuckMembers.await(node, () -> start(node, restartWithin()));
     }
 
     @Override
@@ -334,5 +334,10 @@ final class NodeLifecycle implements Processes {
         roster.member(node).start().joins();
         start(node);
         roster.member(node).start().joined();
+    }
+
+    /** A member is called stuck only after the bound, so a restart waits for longer. */
+    private Duration restartWithin() {
+        return recoveryBound.get().multipliedBy(3).dividedBy(2);
     }
 }

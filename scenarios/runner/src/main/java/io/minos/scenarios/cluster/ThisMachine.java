@@ -5,8 +5,11 @@ import io.minos.nemesis.network.Fabric;
 import io.minos.nemesis.network.NodeAddress;
 import io.minos.scenarios.store.profile.ProgramProfile;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -14,6 +17,7 @@ import java.util.function.Supplier;
 final class ThisMachine extends LocalNodes {
     private final Dialers dialers;
     private final Fabric fabric;
+    private final Map<String, InetSocketAddress> entrances = new HashMap<>();
 
     /** @param pids of the nodes that run */
     ThisMachine(ClusterSpec spec, Supplier<Map<String, Long>> pids) throws IOException {
@@ -24,6 +28,9 @@ final class ThisMachine extends LocalNodes {
             fabric = spec.toxiproxy().isPresent()
                     ? Fabric.external(spec.toxiproxy().get(), addresses, dialers)
                     : Fabric.embedded(addresses, dialers, spec.random());
+            for (NodeAddress node : addresses) {
+                entrances.put(node.name(), spec.hasDirectClients() ? node.client() : fabric.clientProxy(node.name()));
+            }
             boolean direct = ProgramProfile.of(spec.program().profile()).hasDirectPeers();
             place(
                     addresses,
@@ -41,6 +48,11 @@ final class ThisMachine extends LocalNodes {
     @Override
     Fabric fabric() {
         return fabric;
+    }
+
+    @Override
+    public InetSocketAddress entrance(String node) {
+        return Objects.requireNonNull(entrances.get(node), node);
     }
 
     @Override

@@ -435,7 +435,8 @@ public final class DrawnRuns implements HuntRunner {
                             footprint,
                             Optional.empty(),
                             activity,
-                            states));
+                            states,
+                            Optional.empty()));
             FirstRun due = first;
             if (due != null && seed == Hunt.PREPARATION_SEED) {
                 due.perform(directory, activity, isTimeUp, play);

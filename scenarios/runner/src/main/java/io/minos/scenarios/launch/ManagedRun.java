@@ -2,6 +2,7 @@ package io.minos.scenarios.launch;
 
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
+import io.minos.nemesis.fault.FaultKind;
 import io.minos.nemesis.members.StuckMembers;
 import io.minos.scenarios.cluster.ClusterSpec;
 import io.minos.scenarios.cluster.ManagedCluster;
@@ -111,7 +112,7 @@ record ManagedRun(RunEnvironment environment, Plan plan, int segments, StoreProg
             throw new ScenarioException("a long run cannot be swept; remove sweep, or shorten the run");
         }
         return start.perform(
-                sweeps || control.footprint().isPresent() ? nodes.withPowerCuts() : nodes,
+                sweeps || control.footprint().isPresent() ? nodes.preparedFor(FaultKind.POWER_CUT) : nodes,
                 cluster -> {
                     ScenarioCopy.write(directory, start.played(), spec.seed());
                     return sweeps
@@ -130,6 +131,7 @@ record ManagedRun(RunEnvironment environment, Plan plan, int segments, StoreProg
         progress.reportTo(control.activity());
         control.activity().followMembers(cluster.capabilities().get(StuckMembers.class)::awaitedSinceNanos);
         control.hold().ifPresent(progress::holdBy);
+        control.recoveryBound().ifPresent(cluster::recoverWithin);
         control.footprint().ifPresent(footprint -> footprint.observe(cluster.capabilities()));
         try (var printer = narration.follow(progress, terminal)) {
             if (segments > 1) {

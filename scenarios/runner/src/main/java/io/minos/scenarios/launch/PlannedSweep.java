@@ -119,7 +119,7 @@ public record PlannedSweep(RunEnvironment environment, Plan plan, StoreProgram p
                         recording.resolve(RunLogs.NODES),
                         Optional.empty(),
                         new SplittableRandom(seed).split())
-                .withPowerCuts();
+                .preparedFor(FaultKind.POWER_CUT);
     }
 
     private int placeCluster(

@@ -4,6 +4,7 @@ import io.minos.scenarios.cluster.capacity.ClusterFootprint;
 import io.minos.scenarios.run.RunActivity;
 import io.minos.scenarios.run.ageing.StateCollection;
 import io.minos.scenarios.run.hold.Hold;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param hold is present if the run is to hold its cluster at the first violation
  * @param activity is told whether the run is under load
  * @param states from which an aged run may start, and to which it may add
+ * @param recoveryBound replaces the one of the store's profile
  */
 public record RunControl(
         Runnable nodesStopped,
@@ -27,7 +29,8 @@ public record RunControl(
         Optional<ClusterFootprint> footprint,
         Optional<Hold> hold,
         RunActivity activity,
-        Optional<StateCollection> states) {
+        Optional<StateCollection> states,
+        Optional<Duration> recoveryBound) {
     static final RunControl NONE = new RunControl(() -> {}, () -> false, id -> false, Optional.empty());
 
     public RunControl(
@@ -42,15 +45,35 @@ public record RunControl(
                 footprint,
                 Optional.empty(),
                 new RunActivity(System::nanoTime),
+                Optional.empty(),
                 Optional.empty());
     }
 
     RunControl holdingBy(@Nullable Hold atViolation) {
         return new RunControl(
-                nodesStopped, isTimeUp, isKnown, footprint, Optional.ofNullable(atViolation), activity, states);
+                nodesStopped,
+                isTimeUp,
+                isKnown,
+                footprint,
+                Optional.ofNullable(atViolation),
+                activity,
+                states,
+                recoveryBound);
     }
 
     static RunControl observedBy(Optional<ClusterFootprint> footprint) {
-        return new RunControl(() -> {}, () -> false, id -> false, footprint);
+        return ofTrial(footprint, Optional.empty());
+    }
+
+    static RunControl ofTrial(Optional<ClusterFootprint> footprint, Optional<Duration> recoveryBound) {
+        return new RunControl(
+                () -> {},
+                () -> false,
+                id -> false,
+                footprint,
+                Optional.empty(),
+                new RunActivity(System::nanoTime),
+                Optional.empty(),
+                recoveryBound);
     }
 }

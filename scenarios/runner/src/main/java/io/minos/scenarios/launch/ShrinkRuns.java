@@ -10,6 +10,7 @@ import io.minos.scenarios.scenario.RunOptions;
 import io.minos.scenarios.scenario.Scenario;
 import io.minos.scenarios.scenario.ScenarioException;
 import io.minos.scenarios.scenario.plan.Plan;
+import io.minos.scenarios.shrink.EarlyEnd;
 import io.minos.scenarios.shrink.ScenarioRunner;
 import io.minos.scenarios.store.StoreProgram;
 import java.io.PrintWriter;
@@ -20,16 +21,19 @@ import java.util.Optional;
 /** Performs the runs of a shrink as {@code minos run} would, without printing anything. */
 public record ShrinkRuns(RunEnvironment environment) implements ScenarioRunner {
     @Override
-    public Judgement run(Path file, Path directory, boolean failFast) {
-        return run(file, directory, failFast, Optional.empty());
+    public Judgement run(Path file, Path directory, EarlyEnd end) {
+        return run(file, directory, end, Optional.empty());
     }
 
-    Judgement run(Path file, Path directory, boolean failFast, Optional<ClusterFootprint> footprint) {
-        RunPlanner planner = new RunPlanner(environment, RunOptions.NONE.with(RunOption.FAIL_FAST, failFast));
+    Judgement run(Path file, Path directory, EarlyEnd end, Optional<ClusterFootprint> footprint) {
+        RunPlanner planner = new RunPlanner(environment, RunOptions.NONE.with(RunOption.FAIL_FAST, end.failFast()));
         return planner.unsegmented(
                         file.toString(),
                         planner.scenario(file.toString()).seed().orElseThrow())
-                .perform(directory, new PrintWriter(Writer.nullWriter()), RunControl.observedBy(footprint));
+                .perform(
+                        directory,
+                        new PrintWriter(Writer.nullWriter()),
+                        RunControl.ofTrial(footprint, end.recoveryBound()));
     }
 
     /** @throws ScenarioException if the store of a run is no longer here, or is another version now */

@@ -12,6 +12,7 @@ import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.scenario.StoreTarget;
 import io.minos.scenarios.scenario.compose.ComposeProgram;
 import io.minos.scenarios.scenario.plan.Plan;
+import io.minos.scenarios.shrink.EarlyEnd;
 import io.minos.scenarios.shrink.ScenarioRunner;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -59,14 +60,14 @@ public final class SideBySide implements ScenarioRunner, IntPredicate {
     }
 
     @Override
-    public Judgement run(Path file, Path directory, boolean failFast) {
+    public Judgement run(Path file, Path directory, EarlyEnd end) {
         var runs = new ShrinkRuns(environment);
         // A sweep records its disks by itself, so the observation waits for another run.
         if (ScenarioFile.hasField(file, "sweep") || !observes.getAndSet(false)) {
-            return runs.run(file, directory, failFast);
+            return runs.run(file, directory, end);
         }
         try (var footprint = new ClusterFootprint(directory)) {
-            Judgement judgement = runs.run(file, directory, failFast, Optional.of(footprint));
+            Judgement judgement = runs.run(file, directory, end, Optional.of(footprint));
             footprint
                     .objection()
                     .ifPresentOrElse(why -> notices.accept(whyAlone(why, environment)), () -> keepsApart = true);

@@ -137,7 +137,7 @@ final class IssueDraft {
                 "Found by Minos, a Jepsen-style test that records the requests and responses of concurrent clients while it"
                         + " injects faults, and checks them afterwards. " + rate()
                         + " The cause in the code has not been looked for.",
-                String.join(" ", result.cause()));
+                result.repeated() ? String.join(" ", result.cause()) : "");
         KnownBug bug = run.finding().knownBug();
         add(
                 bug != null
@@ -210,7 +210,9 @@ final class IssueDraft {
 
     private String rate() {
         RepeatRate rate = result.repeatRate();
-        if (!result.repeated()) {
+        if (result.isUnconfirmed()) {
+            return "It was seen once. A smaller scenario showed only its first sign, so this is the original run.";
+        } else if (!result.repeated()) {
             int others = Math.max(0, result.runs() - rate.runs());
             return "It was seen once, and "
                     + (rate.runs() == 0

@@ -12,8 +12,7 @@ public interface ScenarioRunner {
      *
      * @param file has a seed
      * @param directory exists and is empty
-     * @param failFast whether the load may end at the first violation
      * @throws io.minos.scenarios.scenario.ScenarioException if the scenario is refused
      */
-    Judgement run(Path file, Path directory, boolean failFast);
+    Judgement run(Path file, Path directory, EarlyEnd end);
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.check.Guarantees;
 import io.minos.checker.check.origin.Suspects;
+import io.minos.checker.measure.liveness.RecoveryCheck;
 import io.minos.checker.verdict.Anomaly;
 import io.minos.checker.verdict.Judgement;
 import io.minos.checker.verdict.Verdict;
@@ -20,6 +21,7 @@ import io.minos.scenarios.scenario.ScenarioFile;
 import io.minos.scenarios.shrink.ShrinkSearch.Attempt;
 import io.minos.scenarios.shrink.ShrinkSearch.Job;
 import io.minos.scenarios.shrink.ShrinkSearch.Outcome;
+import io.minos.scenarios.shrink.ShrinkSearch.Purpose;
 import io.minos.scenarios.shrink.ShrinkSearch.State;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -55,6 +57,7 @@ final class ShrinkDirectory implements AutoCloseable {
     private final PassingLogs passing = new PassingLogs();
     private final Map<Path, LogExcerpt> excerpts = new HashMap<>();
     private final Guarantees documented;
+    private final Optional<FirstSign> firstSign;
     private State<FailingRun> state;
     private Optional<String> failure = Optional.empty();
     private int judged;
@@ -81,7 +84,21 @@ final class ShrinkDirectory implements AutoCloseable {
         original.beyond(documented)
                 .ifPresent(why -> progress.accept("This may be no bug: the store documents that " + why
                         + ", and the scenario's promises demand more."));
+        firstSign = FirstSign.of(original);
+        firstSign.ifPresent(sign -> progress.accept("Each run stops when the outage has lasted for "
+                + sign.outage().toSeconds() + " s. Only the result is given the "
+                + sign.bound().toSeconds()
+                + " s that prove a violation."));
         grace = GracePeriod.open();
+    }
+
+    Optional<FirstSign> firstSign() {
+        return firstSign;
+    }
+
+    /** Returns the sign at which this job stops, if any. Any thread may ask. */
+    Optional<FirstSign> signOf(Job<FailingRun> job) {
+        return job.purpose() == Purpose.CONFIRMATION ? Optional.empty() : firstSign;
     }
 
     boolean isStopped() {
@@ -133,7 +150,7 @@ final class ShrinkDirectory implements AutoCloseable {
         ObjectNode row = list(number, job, attempt.outcome().name().toLowerCase(Locale.ROOT));
         (attempt.failure().isPresent()
                         ? Optional.<String>empty()
-                        : judgement.map(this::instead).orElse(Optional.of(problem)))
+                        : judgement.map(other -> instead(job, other)).orElse(Optional.of(problem)))
                 .ifPresent(summary -> {
                     row.put("instead", summary);
                     progress.accept("        instead: " + summary);
@@ -141,7 +158,15 @@ final class ShrinkDirectory implements AutoCloseable {
     }
 
     /** Returns what a run has shown in place of the violation, if it was no pass. */
-    private Optional<String> instead(Judgement judgement) {
+    private Optional<String> instead(Job<FailingRun> job, Judgement judgement) {
+        Optional<FirstSign> sign = signOf(job);
+        if (sign.isPresent()
+                && judgement.checks().stream()
+                        .filter(check -> check.verdict() == Verdict.INVALID)
+                        .anyMatch(check -> check.check().equals(RecoveryCheck.NAME))) {
+            return Optional.of("another outage, of which Minos waited for "
+                    + sign.get().outage().toSeconds() + " s");
+        }
         return new Symptom(original.fingerprint(), "")
                 .exampleIn(judgement)
                 .map(Anomaly::summary)
@@ -207,7 +232,7 @@ final class ShrinkDirectory implements AutoCloseable {
                     result.scenario(),
                     "# Violates " + result.fingerprint().toString().replaceAll("\\R", " ")
                             + "\n" + small
-                            + (state.rate().runs() == 0
+                            + (state.rate().runs() == 0 || result.isUnconfirmed()
                                     ? ""
                                     : ScenarioFile.REPEAT_RATE + ": {failed: "
                                             + state.rate().failed() + ", runs: "
@@ -260,7 +285,13 @@ final class ShrinkDirectory implements AutoCloseable {
                 failure,
                 directory,
                 state.failure().directory(),
-                state.repeated() ? cause() : List.of());
+                state.repeated()
+                        ? cause()
+                        : firstSign
+                                .filter(any -> state.rate().failed() > 0)
+                                .map(sign -> sign.sentence(state.rate()))
+                                .stream()
+                                .toList());
     }
 
     private List<String> cause() {
@@ -323,6 +354,7 @@ final class ShrinkDirectory implements AutoCloseable {
         json.set("after", JSON.valueToTree(result.after()));
         result.knownBug().ifPresent(bug -> json.set("looksLike", JSON.valueToTree(bug)));
         result.failure().ifPresent(reason -> json.put("failure", reason));
+        firstSign.ifPresent(sign -> json.put("firstSignMillis", sign.outage().toMillis()));
         return json.set("attempts", attempts);
     }
 

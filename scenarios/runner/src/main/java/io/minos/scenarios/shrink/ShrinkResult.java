@@ -20,7 +20,8 @@ import java.util.stream.Collectors;
  * @param knownBug what the violation looks like in {@code failingRun}
  * @param failure why the runs ended early, if Minos could not perform them
  * @param failingRun the directory of a failing run of the scenario; the original one if no other failed
- * @param cause a sentence for each kind of fault in the scenario, with the runs that tell whether it is needed
+ * @param cause a sentence for each kind of fault in the scenario, with the runs that tell whether it is needed; or
+ *     the sentence about a result that is not confirmed
  */
 public record ShrinkResult(
         Fingerprint fingerprint,
@@ -51,6 +52,11 @@ public record ShrinkResult(
         return directory.resolve("issue.md");
     }
 
+    /** Returns whether the scenario has failed only in runs that stopped at the first sign of the violation. */
+    public boolean isUnconfirmed() {
+        return !repeated && repeatRate.failed() > 0;
+    }
+
     /** Returns whether the search or the measurement of the repeat rate was cut short, although runs were possible. */
     boolean isCutShort() {
         return failure.isEmpty()
@@ -63,7 +69,10 @@ public record ShrinkResult(
     public String sentence() {
         String ended = failure.map(reason -> " Shrinking ended early: " + reason)
                 .orElse(isCutShort() ? " The time ran out before all was tried." : "");
-        if (repeated) {
+        if (isUnconfirmed()) {
+            return "The smallest candidate has " + after.line() + ". " + String.join(" ", cause)
+                    + (failure.isPresent() ? ended : "");
+        } else if (repeated) {
             String rate = repeatRate.runs() == 0
                     ? "; its repeat rate was not measured."
                     : ", which failed in " + repeatRate.text() + ".";

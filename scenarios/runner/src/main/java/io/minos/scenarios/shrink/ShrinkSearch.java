@@ -22,7 +22,8 @@ import java.util.stream.Stream;
 /**
  * Chooses the runs of a shrink. A scenario is worth more the simpler it is and the more often it fails, and the next
  * run goes to the scenario that promises the greatest gain over the best one, for each second that the run takes.
- * Scripts that have not failed yet share a cluster. The last part of the time measures the best scenario.
+ * Scripts that have not failed yet share a cluster. The last part of the time measures the best scenario, and confirms
+ * it if the other runs have stopped at a {@link FirstSign}.
  *
  * <p>It performs nothing, and several of its runs may be under way at once. For one thread.
  *
@@ -32,12 +33,17 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
     static final int MEASURED_RUNS_MIN = 5;
     static final int MEASURED_RUNS_MAX = 10;
     private static final double MEASUREMENT_SHARE_MAX = 0.4;
+    /** The search does not end early for a confirmation that takes more of the time than this. */
+    private static final double CONFIRMATION_SHARE_MAX = 0.5;
     /** If the violation has not recurred in this share of the time, any recurrence is worth so much more. */
     private static final double PATIENCE = 0.35;
 
     private static final double ANY_RECURRENCE = 0.3;
     /** A run must promise this share of the best value. */
     private static final double GAIN_MIN = 0.004;
+
+    /** About what a run that stops at the first sign takes beside its load, until one has shown it. */
+    private static final double SIGN_SECONDS = 15;
 
     private static final int SHARED_PLAYS = 2;
     private static final double SHARED_SECONDS = 14;
@@ -47,6 +53,7 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
     private static final int CONTROLS_MAX = 3;
     private static final double CONTROL_SECONDS_MAX = 30;
     private static final int UNJUDGED_MAX = 3;
+    private static final int UNCONFIRMED_MAX = MEASURED_RUNS_MAX;
     private static final int RELATIVES_PER_RUN = 2;
     private static final int DISPLACED_MAX = 3;
 
@@ -66,7 +73,9 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
     enum Purpose {
         CANDIDATE,
         CONTROL,
-        MEASUREMENT
+        MEASUREMENT,
+        /** A measurement that does not stop at the first sign. */
+        CONFIRMATION
     }
 
     /** Another violation has ended a {@code DISPLACED} run, and an {@code INCONCLUSIVE} one has no verdict. */
@@ -94,7 +103,10 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
     record Job<R>(
             Scenario scenario, List<Trial<R>> trials, boolean shared, Purpose purpose, String step, boolean failFast) {}
 
-    /** The best failing scenario so far; {@code finished} is true once nothing else is worth a run. */
+    /**
+     * The best failing scenario so far; {@code finished} is true once nothing else is worth a run. If its failures are
+     * only first signs, it has not {@code repeated} the violation, and {@code failure} is the original run.
+     */
     record State<R>(
             Scenario scenario,
             R failure,
@@ -107,6 +119,11 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
     private final Set<FaultKind> originalKinds = new TreeSet<>();
     private final Variants variants;
     private final double budget;
+    /** How much longer a confirmation takes than another failing run; zero if every failure is a violation. */
+    private final double savedSeconds;
+    /** Whether the violation is a wait that begins after the load, which cannot tell the scripts of a cluster apart. */
+    private final boolean hangsAfterLoad;
+
     private final Map<Scenario, Trial<R>> trials = new LinkedHashMap<>();
     private final Trial<R> root;
     /** These trials come first, whatever they promise. */
@@ -125,15 +142,20 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
     private int displaced;
     private int controls;
     private boolean isControlling;
+    private boolean isConfirming;
     private boolean finished;
 
-    /** @param scenario with a seed */
-    ShrinkSearch(Scenario scenario, R failure, Duration budget) {
+    /**
+     * @param scenario with a seed
+     * @param saved by a run that stops at the first sign; zero if no run does
+     */
+    ShrinkSearch(Scenario scenario, R failure, Duration budget, Duration saved) {
+        savedSeconds = Trial.seconds(saved);
         original = failure;
         variants = new Variants(scenario, failure);
         this.budget = Trial.seconds(budget);
         left = this.budget;
-        overhead = Trial.seconds(failure.overhead());
+        overhead = Math.max(Trial.seconds(failure.overhead()) - savedSeconds, Math.min(savedSeconds, SIGN_SECONDS));
         root = new Trial<>(new Variant("the original", scenario, 0.95, Kinship.NEW), Optional.empty());
         trials.put(scenario, root);
         best = root;
@@ -142,6 +164,7 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
         observed.injections().forEach(fault -> originalKinds.add(fault.kind()));
         observed.crash().ifPresent(any -> originalKinds.add(FaultKind.POWER_CUT));
         Duration seen = observed.seen().orElse(scenario.expectedLoadTime());
+        hangsAfterLoad = savedSeconds > 0 && seen.compareTo(scenario.expectedLoadTime()) >= 0;
         boolean precedesFaults = observed.crash().isEmpty()
                 && observed.injections().stream().allMatch(fault -> fault.at().compareTo(seen) > 0);
         if (scenario.aged()) {
@@ -190,7 +213,9 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
         left = Trial.seconds(timeLeft);
         lanes = Math.max(lanes, running + 1);
         Optional<Job<R>> job = Optional.ofNullable(opening.poll()).map(trial -> alone(trial, Purpose.CANDIDATE));
+        if (job.isEmpty() && isTimeToConfirm()) job = confirm();
         if (job.isEmpty() && !isTimeToMeasure()) job = search();
+        if (job.isEmpty() && (finished || isTimeToMeasure())) job = confirm();
         if (job.isEmpty() && best.failure.isPresent()) job = measure();
         job.ifPresent(chosen -> chosen.trials().forEach(trial -> trial.running++));
         if (job.filter(chosen -> chosen.purpose() == Purpose.CONTROL).isPresent()) {
@@ -204,7 +229,37 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
     /** A scenario that seldom fails needs no exact rate, so the search for a better one goes on for longer. */
     private boolean isTimeToMeasure() {
         int runs = best.rate().within(best.playsPerRun()) < LIKELY ? MEASURED_RUNS_MIN - 1 : MEASURED_RUNS_MAX - 2;
-        return best.failure.isPresent() && left <= Math.min(MEASUREMENT_SHARE_MAX * budget, timeFor(runs, best));
+        return isFinal()
+                || (best.failure.isPresent() && left <= Math.min(MEASUREMENT_SHARE_MAX * budget, timeFor(runs, best)));
+    }
+
+    private double confirmationSeconds() {
+        return savedSeconds + Math.max(best.expectedSeconds(overhead), best.longestSeconds());
+    }
+
+    /** The next chance to begin a confirmation comes only when a further run has ended. */
+    private boolean isTimeToConfirm() {
+        return confirmationSeconds() <= CONFIRMATION_SHARE_MAX * budget
+                && left <= confirmationSeconds() + timeFor(lanes > 1 ? 1 : MEASURED_RUNS_MIN - 2, best);
+    }
+
+    /** Returns whether the best scenario has its confirmation, and there is no time for that of another. */
+    private boolean isFinal() {
+        return isConfirming
+                || (savedSeconds > 0 && best.violation.isPresent() && left <= confirmationSeconds() + timeFor(1, best));
+    }
+
+    private Optional<Job<R>> confirm() {
+        if (best.failure.isEmpty()
+                || best.violation.isPresent()
+                || best.unjudged() >= UNJUDGED_MAX
+                || best.unconfirmed >= UNCONFIRMED_MAX
+                || isConfirming
+                || left < confirmationSeconds()) {
+            return Optional.empty();
+        }
+        isConfirming = true;
+        return Optional.of(alone(best, Purpose.CONFIRMATION));
     }
 
     private double timeFor(int runs, Trial<R> trial) {
@@ -263,6 +318,7 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
     /** A script that shares a cluster needs a second run to count, for which there must be time. */
     private boolean shares(Trial<R> trial) {
         return trial.isScript
+                && !hangsAfterLoad
                 && !trial.mustRunAlone
                 && trial.failure.isEmpty()
                 && failsFast(trial)
@@ -302,9 +358,11 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
     }
 
     private Job<R> alone(Trial<R> trial, Purpose purpose) {
-        String step = purpose == Purpose.MEASUREMENT
-                ? "repeat rate"
-                : trial.step() + (trial.record.runs() + trial.running > 0 ? ", again" : "");
+        String step = switch (purpose) {
+            case MEASUREMENT -> "repeat rate";
+            case CONFIRMATION -> "confirmation";
+            case CANDIDATE, CONTROL -> trial.step() + (trial.record.runs() + trial.running > 0 ? ", again" : "");
+        };
         return new Job<>(trial.whole(), List.of(trial), false, purpose, step, failsFast(trial));
     }
 
@@ -344,8 +402,14 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
     }
 
     /** Takes the result of a job. */
-    void record(Job<R> job, Attempt<R> attempt, Duration timeLeft) {
+    void record(Job<R> job, Attempt<R> ended, Duration timeLeft) {
         left = Trial.seconds(timeLeft);
+        boolean confirms = job.purpose() == Purpose.CONFIRMATION;
+        isConfirming &= !confirms;
+        Attempt<R> attempt = confirms ? withoutWait(ended) : ended;
+        boolean isViolation = attempt.failure().isPresent() && (confirms || savedSeconds == 0);
+        if (isViolation && !job.shared()) job.trials().get(0).violation = attempt.failure();
+        if (confirms && !isViolation) job.trials().get(0).unconfirmed++;
         job.trials().forEach(trial -> trial.running--);
         isControlling &= job.purpose() != Purpose.CONTROL;
         if (attempt.stints().isEmpty()) {
@@ -358,8 +422,13 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
         }
         attempt.failure()
                 .filter(any -> job.shared())
-                .ifPresent(run -> sharedFailure =
-                        Optional.of(new State<>(job.scenario(), run, new RepeatRate(1, 1), true, false, List.of())));
+                .ifPresent(run -> sharedFailure = Optional.of(new State<>(
+                        job.scenario(),
+                        isViolation ? run : original,
+                        new RepeatRate(1, 1),
+                        isViolation,
+                        false,
+                        List.of())));
         recurred += job.failFast() && attempt.failure().isPresent() ? 1 : 0;
         displaced += job.failFast() && attempt.outcome() == Outcome.DISPLACED ? 1 : 0;
         double load = attempt.stints().stream()
@@ -386,6 +455,16 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
         choose();
     }
 
+    /** The time of a confirmation must not count as that of the runs which stop at the first sign. */
+    private Attempt<R> withoutWait(Attempt<R> attempt) {
+        Duration usual = Duration.ofMillis(Math.round(1_000 * best.expectedSeconds(overhead)));
+        return new Attempt<>(
+                attempt.outcome(),
+                attempt.failure(),
+                attempt.stints(),
+                Collections.min(List.of(attempt.took(), usual)));
+    }
+
     /** A trial that has missed makes its relatives less likely, which also spreads the search. */
     private void guessAgain() {
         Map<Set<String>, Long> doubts = trials.values().stream()
@@ -409,6 +488,7 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
 
     /** A scenario takes the place of the best one only if there is time to measure it. */
     private void choose() {
+        if (isFinal()) return;
         best = trials.values().stream()
                 .filter(trial -> trial.failure.isPresent())
                 .filter(trial -> best.failure.isEmpty()
@@ -445,10 +525,10 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
         if (best.failure.isEmpty() && sharedFailure.isPresent()) return sharedFailure.get();
         return new State<>(
                 best.failure.isPresent() ? best.whole() : root.scenario,
-                best.failure.orElse(original),
+                best.violation.orElse(original),
                 best.everyRun(),
-                best.failure.isPresent(),
+                best.violation.isPresent(),
                 finished,
-                faults());
+                best.violation.isPresent() ? faults() : List.of());
     }
 }

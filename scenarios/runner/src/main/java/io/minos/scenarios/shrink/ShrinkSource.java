@@ -52,7 +52,11 @@ final class ShrinkSource implements RunSource {
         this.directory = directory;
         this.runner = runner;
         this.nanos = nanos;
-        search = new ShrinkSearch<>(original.scenario(), original, directory.timeLeft());
+        search = new ShrinkSearch<>(
+                original.scenario(),
+                original,
+                directory.timeLeft(),
+                directory.firstSign().map(FirstSign::saved).orElse(Duration.ZERO));
     }
 
     void save() {
@@ -113,7 +117,8 @@ final class ShrinkSource implements RunSource {
     private Ended attempt(int number, Job<FailingRun> job, Path file) {
         long beganNanos = nanos.getAsLong();
         Path run = directory.run(number);
-        Judgement judgement = runner.run(file, run, job.failFast());
+        Judgement judgement = runner.run(
+                file, run, new EarlyEnd(job.failFast(), directory.signOf(job).map(FirstSign::outage)));
         Thread.interrupted(); // A run that was interrupted may have found the violation, whose files are read now.
         Optional<FailingRun> failing = original.recurrenceIn(run, job.scenario(), judgement);
         boolean isInvalid = judgement.verdict() == Verdict.INVALID;

@@ -62,6 +62,10 @@ final class Trial<R> {
     RepeatRate record = RepeatRate.NONE;
 
     Optional<R> failure = Optional.empty();
+    /** Its last failure that did not stop at a first sign. */
+    Optional<R> violation = Optional.empty();
+    /** So many runs have waited for the whole bound, and shown no violation. */
+    int unconfirmed;
     /** All runs in which it was played, also beside other scripts. */
     int stints;
 

@@ -109,7 +109,7 @@ class FailedStartTest {
     void the_draft_has_them_and_quotes_the_crash_once() throws IOException {
         Path issue = Shrinking.ofFinding(run, RunFindings.of(judgement).get(0).id())
                 .within(Duration.ZERO)
-                .into(directory.resolve("out"), (file, place, failFast) -> judgement)
+                .into(directory.resolve("out"), (file, place, end) -> judgement)
                 .issue();
 
         assertThat(Files.readString(issue))

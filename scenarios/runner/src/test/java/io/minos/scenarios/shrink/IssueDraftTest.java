@@ -79,7 +79,7 @@ class IssueDraftTest {
         return Files.readString(Shrinking.ofFinding(
                         run, RunFindings.of(judgement).get(0).id(), ScenarioFile.parse("f", LostWriteRun.SCENARIO))
                 .within(Duration.ZERO)
-                .into(directory.resolve("out"), (file, place, failFast) -> judgement)
+                .into(directory.resolve("out"), (file, place, end) -> judgement)
                 .issue());
     }
 

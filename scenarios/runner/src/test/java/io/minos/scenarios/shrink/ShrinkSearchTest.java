@@ -14,6 +14,7 @@ import io.minos.scenarios.shrink.Observation.Injection;
 import io.minos.scenarios.shrink.ShrinkSearch.Attempt;
 import io.minos.scenarios.shrink.ShrinkSearch.Job;
 import io.minos.scenarios.shrink.ShrinkSearch.Outcome;
+import io.minos.scenarios.shrink.ShrinkSearch.Purpose;
 import io.minos.scenarios.shrink.ShrinkSearch.State;
 import io.minos.scenarios.shrink.ShrinkSearch.Stint;
 import io.minos.scenarios.shrink.episode.FaultTimeline;
@@ -32,6 +33,8 @@ import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The search in virtual time, against a store whose plays fail by a seeded chance. */
 class ShrinkSearchTest {
@@ -105,6 +108,7 @@ class ShrinkSearchTest {
         private final SplittableRandom random;
         private final ToDoubleFunction<Scenario> chanceOfPlay;
         int clustersMax;
+        Duration saved = Duration.ZERO;
 
         FlakyStore(long seed, ToDoubleFunction<Scenario> chanceOfPlay) {
             random = new SplittableRandom(seed);
@@ -133,11 +137,14 @@ class ShrinkSearchTest {
                     failed ? Outcome.RECURRED : Outcome.MISSED,
                     failed ? Optional.of(new FakeFailure(scenario)) : Optional.empty(),
                     stints,
-                    stints.stream().map(Stint::time).reduce(OVERHEAD, Duration::plus));
+                    stints.stream()
+                            .map(Stint::time)
+                            .reduce(OVERHEAD, Duration::plus)
+                            .plus(failed && job.purpose() == Purpose.CONFIRMATION ? saved : Duration.ZERO));
         }
 
         State<FakeFailure> shrink(Duration budget, int lanes) {
-            var search = new ShrinkSearch<>(STORM, new FakeFailure(STORM), budget);
+            var search = new ShrinkSearch<>(STORM, new FakeFailure(STORM), budget, saved);
             var running = new PriorityQueue<Performed>(Comparator.comparing(Performed::end));
             Duration now = Duration.ZERO;
             while (true) {
@@ -215,7 +222,7 @@ class ShrinkSearchTest {
     void an_aged_store_is_first_replaced_by_an_empty_one() {
         Scenario aged = STORM.withAge(StoreAge.from(Path.of("start.zip")));
 
-        assertThat(new ShrinkSearch<>(aged, new FakeFailure(aged), THREE_MINUTES).next(THREE_MINUTES, 0))
+        assertThat(new ShrinkSearch<>(aged, new FakeFailure(aged), THREE_MINUTES, Duration.ZERO).next(THREE_MINUTES, 0))
                 .get()
                 .extracting(Job::scenario)
                 .isEqualTo(STORM);
@@ -223,7 +230,7 @@ class ShrinkSearchTest {
 
     @Test
     void a_node_that_cannot_start_is_swept_at_once() {
-        var search = new ShrinkSearch<>(STORM, new FakeFailure(STORM, true), THREE_MINUTES);
+        var search = new ShrinkSearch<>(STORM, new FakeFailure(STORM, true), THREE_MINUTES, Duration.ZERO);
         search.next(THREE_MINUTES, 0);
         Job<FakeFailure> sweep = search.next(THREE_MINUTES, 1).orElseThrow();
         Scenario second = sweep.scenario();
@@ -403,5 +410,35 @@ class ShrinkSearchTest {
         assertThat(result.scenario().faultKinds()).containsExactly(FaultKind.PARTITION);
         assertThat(store.performed.stream().filter(run -> run.job().failFast())).hasSize(3);
         assertThat(result.faults().get(0).sentence(result.scenario())).contains("showed another violation");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void runs_that_stop_at_the_first_sign_are_followed_by_a_confirmation_of_the_result(int lanes) {
+        var store = new FlakyStore(1, ShrinkSearchTest::partitionOfLeader);
+        store.saved = Duration.ofSeconds(50);
+        State<FakeFailure> result = store.shrink(THREE_MINUTES, lanes);
+
+        assertThat(store.performed).hasSizeGreaterThanOrEqualTo(10);
+        assertThat(result.repeated()).isTrue();
+        assertThat(result.scenario().allFaults()).map(FaultSpec::kind).containsExactly(FaultKind.PARTITION);
+        assertThat(store.performed)
+                .filteredOn(run -> run.job().purpose() == Purpose.CONFIRMATION)
+                .flatMap(run -> run.attempt().failure().stream().toList())
+                .singleElement()
+                .isSameAs(result.failure());
+    }
+
+    @Test
+    void without_time_for_a_confirmation_the_violation_does_not_count_as_repeated() {
+        var store = new FlakyStore(1, ShrinkSearchTest::partitionOfLeader);
+        store.saved = Duration.ofMinutes(4);
+        State<FakeFailure> result = store.shrink(THREE_MINUTES, 2);
+
+        assertThat(result.scenario().allFaults()).map(FaultSpec::kind).containsExactly(FaultKind.PARTITION);
+        assertThat(result.rate().failed()).isPositive();
+        assertThat(result.repeated()).isFalse();
+        assertThat(result.failure()).isEqualTo(new FakeFailure(STORM));
+        assertThat(result.faults()).isEmpty();
     }
 }

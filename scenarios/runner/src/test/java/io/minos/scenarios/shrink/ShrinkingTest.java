@@ -53,10 +53,10 @@ class ShrinkingTest {
         return Shrinking.ofFinding(run, "lost-write")
                 .within(budget)
                 .withClock(nanos::get)
-                .into(temporary.resolve("out"), (file, directory, failFast) -> {
+                .into(temporary.resolve("out"), (file, directory, end) -> {
                     nanos.addAndGet(
                             ScenarioFile.read(file).duration().plusSeconds(3).toNanos());
-                    return runner.run(file, directory, failFast);
+                    return runner.run(file, directory, end);
                 });
     }
 
@@ -64,7 +64,7 @@ class ShrinkingTest {
         return shrink(original("e1", LostWriteRun.SCENARIO), Duration.ofMinutes(3), runner);
     }
 
-    private static Judgement losesUnderPartitions(Path file, Path directory, boolean failFast) {
+    private static Judgement losesUnderPartitions(Path file, Path directory, EarlyEnd end) {
         Scenario scenario = ScenarioFile.read(file);
         return LostWriteRun.write(
                 directory,
@@ -128,7 +128,7 @@ class ShrinkingTest {
 
     @Test
     void a_violation_that_never_recurs_is_reported_as_such() throws IOException {
-        ShrinkResult result = shrink((file, directory, failFast) -> LostWriteRun.write(directory, false, "e1", ""));
+        ShrinkResult result = shrink((file, directory, end) -> LostWriteRun.write(directory, false, "e1", ""));
         assertThat(result.repeated()).isFalse();
         assertThat(result.after()).isEqualTo(result.before());
         assertThat(result.failingRun().resolve(Reports.HISTORY)).exists();
@@ -143,8 +143,8 @@ class ShrinkingTest {
         Thread caller = Thread.currentThread();
         ShrinkResult result;
         try {
-            result = shrink((file, directory, failFast) -> {
-                Judgement judgement = losesUnderPartitions(file, directory, failFast);
+            result = shrink((file, directory, end) -> {
+                Judgement judgement = losesUnderPartitions(file, directory, end);
                 if (runs.incrementAndGet() == 3) {
                     caller.interrupt();
                 }
@@ -161,7 +161,7 @@ class ShrinkingTest {
 
     @Test
     void failures_of_the_harness_end_the_search_and_are_no_runs_without_the_violation() throws IOException {
-        ShrinkResult result = shrink((file, directory, failFast) -> {
+        ShrinkResult result = shrink((file, directory, end) -> {
             throw new IllegalStateException("no port is free");
         });
         assertThat(result.failure()).contains("no port is free");
@@ -319,7 +319,7 @@ class ShrinkingTest {
         ShrinkResult result = Shrinking.of(run, symptom)
                 .within(Duration.ofMinutes(20))
                 .withClock(nanos::get)
-                .into(temporary.resolve("out"), (file, directory, failFast) -> {
+                .into(temporary.resolve("out"), (file, directory, end) -> {
                     Scenario scenario = ScenarioFile.read(file);
                     nanos.addAndGet(scenario.duration().plusSeconds(3).toNanos());
                     return scenario.faultKinds().contains(FaultKind.KILL)
@@ -380,7 +380,7 @@ class ShrinkingTest {
         ShrinkResult result = Shrinking.ofFinding(run, "lost-write")
                 .within(Duration.ofMinutes(3))
                 .withClock(nanos::get)
-                .into(temporary.resolve("out"), (file, directory, failFast) -> {
+                .into(temporary.resolve("out"), (file, directory, end) -> {
                     nanos.addAndGet(Duration.ofMinutes(3).toNanos());
                     try {
                         new CountDownLatch(1).await(1, TimeUnit.MINUTES);
@@ -403,11 +403,11 @@ class ShrinkingTest {
                 .within(Duration.ofMinutes(3))
                 .withClock(nanos::get)
                 .sideBySide(running -> running < 2)
-                .into(temporary.resolve("out"), (file, directory, failFast) -> {
+                .into(temporary.resolve("out"), (file, directory, end) -> {
                     both.countDown();
                     await().until(() -> both.getCount() == 0);
                     nanos.addAndGet(Duration.ofSeconds(20).toNanos());
-                    return losesUnderPartitions(file, directory, failFast);
+                    return losesUnderPartitions(file, directory, end);
                 });
 
         assertThat(result.failure()).isEmpty();

@@ -91,7 +91,8 @@ class AgedStoresTest {
                                     Optional.empty(),
                                     Optional.empty(),
                                     new RunActivity(System::nanoTime),
-                                    states));
+                                    states,
+                                    Optional.empty()));
         } finally {
             printed = console.toString();
         }

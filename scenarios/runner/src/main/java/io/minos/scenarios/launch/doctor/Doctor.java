@@ -81,7 +81,8 @@ public final class Doctor {
         withOutput = new FailureOutput(directory.resolve("nodes"))::addTo;
         report(version());
         var spec = new ClusterSpec(
-                program, scenario, directory.resolve("nodes"), Optional.empty(), new SplittableRandom(1));
+                        program, scenario, directory.resolve("nodes"), Optional.empty(), new SplittableRandom(1))
+                .preparedFor(FaultKind.CLIENT_PARTITION);
         var facts = JsonNodeFactory.instance.objectNode().put("scenario", scenario.name());
         try (var history = HistoryWriter.create(directory.resolve(Reports.HISTORY), facts);
                 var cluster = new ManagedCluster(spec)) {
