@@ -155,7 +155,7 @@ class LongRunTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            default --time-limit 8h                   | one of 1067 segments
+            default --time-limit 8h                   | one of 1440 segments
             default --time-limit 8h --workload auth   | checked as one history
             storm --time-limit 8h                     | one of 96 segments
             storm --time-limit 1m --segment 25s       | one of 3 segments
