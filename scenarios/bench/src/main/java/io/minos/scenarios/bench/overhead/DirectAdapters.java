@@ -39,8 +39,9 @@ record DirectAdapters(Path project, int clients) {
         Path log = Files.createTempFile(project, "store", ".log");
         try (var running = new BenchProcess(store, Map.of(), log, Duration.ZERO)) {
             Concurrently.run("direct-adapter", clients, client -> served.addAndGet(drive(port, time)));
-            if (!running.process().isAlive())
+            if (!running.process().isAlive()) {
                 throw new IOException("the Python store failed; " + running.describeEnd());
+            }
         }
         return served.get() * 1e9 / time.toNanos();
     }
