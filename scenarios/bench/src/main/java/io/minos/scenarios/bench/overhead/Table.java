@@ -56,7 +56,7 @@ record Table(List<Path> launchers, Consumer<String> out) {
                 .get(samples.size() / 2);
         out.accept(String.format(
                         Locale.ROOT,
-                        "%,10.2f  %-48s %s",
+                        (median.value() < 100 ? "%8.2f" : "%,8.0f") + "  %-48s %s",
                         median.value(),
                         median.detail(),
                         launchers.size() > 1 ? launcher : "")
