@@ -54,6 +54,7 @@ public final class ChronicleWal implements Wal {
     private final SegmentReserve reserve;
     private final CoveredSegments covered;
     private final FutureTask<Optional<SegmentWriter>> starting;
+    private final Thread starter;
     private Optional<Recovered> recovered;
 
     // Written by the starting thread until it is done, by the log's own afterwards.
@@ -80,6 +81,7 @@ public final class ChronicleWal implements Wal {
         this.syncedSeq = nextSeq - 1;
         this.reserve = new SegmentReserve(directory, size, segment + 1);
         this.starting = new FutureTask<>(this::startFirst);
+        this.starter = Thread.ofPlatform().name("minos-wal-start").daemon().unstarted(starting);
     }
 
     /** Opens, or makes, the log in this directory, with {@link #BLOCK_BYTES_DEFAULT}. */
@@ -116,9 +118,7 @@ public final class ChronicleWal implements Wal {
                             .map(tail -> " cut=" + text(segments.files().get(contents.lastSegment()), tail))
                             .orElse(""));
             ChronicleWal wal = new ChronicleWal(directory, size, contents);
-            Thread starter = new Thread(wal.starting, "minos-wal-start");
-            starter.setDaemon(true);
-            starter.start();
+            wal.starter.start();
             return wal;
         } catch (IOException | RuntimeException e) {
             directory.close();
@@ -366,7 +366,17 @@ public final class ChronicleWal implements Wal {
             } finally {
                 closed = true;
                 closeWriter();
+                joinStarter();
             }
+        }
+    }
+
+    /** The thread outlives its task for a moment. A start that hangs has been waited for already. */
+    private void joinStarter() {
+        try {
+            if (starting.isDone()) starter.join(TimeUnit.SECONDS.toMillis(START_SECONDS_MAX));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 
