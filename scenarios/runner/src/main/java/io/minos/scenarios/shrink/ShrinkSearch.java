@@ -42,7 +42,7 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
     /** A run must promise this share of the best value. */
     private static final double GAIN_MIN = 0.004;
 
-    /** About what a run that stops at the first sign takes beside its load, until one has shown it. */
+    /** The least initial estimate of the overhead of a run that stops at the first sign. */
     private static final double SIGN_SECONDS = 15;
 
     private static final int SHARED_PLAYS = 2;
@@ -522,6 +522,14 @@ final class ShrinkSearch<R extends ShrinkSearch.Failure> {
     }
 
     State<R> state() {
+        // A better scenario that has only shown the first sign does not displace one that is confirmed.
+        Optional<Trial<R>> confirmed = trials.values().stream()
+                .filter(trial -> trial.violation.isPresent())
+                .max(Comparator.comparingDouble(Trial::value));
+        if (best.violation.isEmpty() && confirmed.isPresent()) {
+            Trial<R> trial = confirmed.get();
+            return new State<>(trial.whole(), trial.violation.orElseThrow(), trial.everyRun(), true, false, List.of());
+        }
         if (best.failure.isEmpty() && sharedFailure.isPresent()) return sharedFailure.get();
         return new State<>(
                 best.failure.isPresent() ? best.whole() : root.scenario,

@@ -441,4 +441,33 @@ class ShrinkSearchTest {
         assertThat(result.failure()).isEqualTo(new FakeFailure(STORM));
         assertThat(result.faults()).isEmpty();
     }
+
+    @Test
+    void a_confirmed_scenario_stays_the_result_if_its_successor_is_never_confirmed() {
+        int confirmed = 0;
+        for (int seed = 1; seed <= 20; seed++) {
+            var store = new FlakyStore(seed, ShrinkSearchTest::partitionOfLeader) {
+                Optional<FakeFailure> first = Optional.empty();
+
+                @Override
+                Attempt<FakeFailure> run(Job<FakeFailure> job) {
+                    Attempt<FakeFailure> attempt = super.run(job);
+                    if (job.purpose() != Purpose.CONFIRMATION) return attempt;
+                    if (first.isPresent()) {
+                        return new Attempt<>(Outcome.INCONCLUSIVE, Optional.empty(), List.of(), OVERHEAD);
+                    }
+                    first = attempt.failure();
+                    return attempt;
+                }
+            };
+            store.saved = Duration.ofSeconds(20);
+            State<FakeFailure> result = store.shrink(THREE_MINUTES, 2);
+            if (store.first.isEmpty()) continue;
+
+            confirmed++;
+            assertThat(result.repeated()).as("seed " + seed).isTrue();
+            assertThat(result.failure()).isSameAs(store.first.get());
+        }
+        assertThat(confirmed).isGreaterThan(10);
+    }
 }
