@@ -41,8 +41,9 @@ final class HuntClock {
         judgingNanosMax.accumulateAndGet(took.toNanos(), Math::max);
     }
 
-    /** Notes how long a run has kept its nodes after its load. */
+    /** Notes how long a run has kept its nodes after its load. Once the time is up, no quick run gives it back. */
     void stopped(Duration afterLoad) {
+        if (isTimeUp()) return;
         afterLoadNanosMax.accumulateAndGet(afterLoad.toNanos(), Math::max);
     }
 

@@ -66,7 +66,7 @@ final class ClusterMemory {
             hasTold = true;
             notices.accept("Memory limits the clusters at once to " + running + ": " + lack.get() + ".");
         }
-        // The new cluster shares the heap's next peak, although nobody may ask again while it runs.
+        // The admitted cluster contributes to the next peak of the heap, so it counts from now on.
         if (lack.isEmpty()) runningMax = Math.max(runningMax, running + 1);
         return lack.isEmpty();
     }
