@@ -33,6 +33,10 @@ final class StopReasons {
 
     private static final Pattern WORDS = Pattern.compile("\\b[A-Za-z]{2,40}(?:[:,]? [A-Za-z]{1,40}\\b){1,12}");
     private static final String FULL_DISK = "it could not write to its full disk";
+    /** SQLite reports a failed sync or open in these words, whichever error the system has given. */
+    private static final String OF_SQLITE = "(?i:disk I/O error|unable to open database file)";
+
+    private static final String IO_ERROR = "(?i:input/output error)|EIO|" + OF_SQLITE;
 
     /** A runtime raises these for a mistake in the program, and quotes the program's identifiers in them. */
     private static final Pattern PROGRAMMING_ERROR =
@@ -50,16 +54,13 @@ final class StopReasons {
     private static final List<Reason> OF_SYSTEM = List.of(
             new Reason(
                     Set.of(FILLS_DISK),
-                    error("(?i:no space left on device|database or disk is full)|ENOSPC"),
+                    error("(?i:no space left on device|database or disk is full)|ENOSPC|" + OF_SQLITE),
                     FULL_DISK),
-            new Reason(
-                    Set.of(FAILS_DISK),
-                    error("(?i:input/output error|disk I/O error)|EIO"),
-                    "a node must stop when its disk fails"),
+            new Reason(Set.of(FAILS_DISK), error(IO_ERROR), "a node must stop when its disk fails"),
             // Some kernels, such as Linux 6.12, answer a write to such a disk with EIO.
             new Reason(
                     Set.of(WRITE_PROTECTS_DISK),
-                    error("(?i:read-only file system|input/output error)|EROFS|EIO"),
+                    error("(?i:read-only file system|attempt to write a readonly database)|EROFS|" + IO_ERROR),
                     "a node must stop when its disk turns read-only"),
             new Reason(Set.of(SETS_FAILPOINT), error("failpoint panic"), "the failpoint was set to panic"),
             new Reason(

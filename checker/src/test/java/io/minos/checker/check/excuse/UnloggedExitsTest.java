@@ -129,6 +129,9 @@ class UnloggedExitsTest {
     @CsvSource(delimiter = ';', textBlock = """
             VALID;   disk-full n1, unexpected 1;       OSError: [Errno 28] No space left on device
             VALID;   disk-full n1, unexpected 1;       cannot append: ENOSPC
+            VALID;   disk-full n1, unexpected 1;       sqlite3.OperationalError: disk I/O error
+            VALID;   disk-full n1, unexpected 1;       sqlite3.OperationalError: unable to open database file
+            INVALID; disk-full n1, unexpected 1;       sqlite3.DatabaseError: database disk image is malformed
             UNKNOWN; disk-full n1, unexpected 1;       cannot append: disk full
             UNKNOWN; disk-full n1, unexpected 1;       a name may have no spaces
             UNKNOWN; disk-full n1, unexpected 1;       KeyError: 'No space left on device'
@@ -144,6 +147,8 @@ class UnloggedExitsTest {
             UNKNOWN; disk-error n1, unexpected 134;    cannot recover
             UNKNOWN; disk-error n1, unexpected 1;      the commit index went back
             VALID;   read-only-disk n1, unexpected 1;  Error: EROFS, open wal
+            VALID;   read-only-disk n1, unexpected 1;  sqlite3.OperationalError: disk I/O error
+            VALID;   read-only-disk n1, unexpected 1;  sqlite3.OperationalError: attempt to write a readonly database
             UNKNOWN; bit-flip n1, unexpected 1;        ValueError: invalid literal for int()
             INVALID; disk-error n1, unexpected 1;      KeyError: 7
             VALID;   member-remove n1, unexpected 1;   this node was removed from the cluster
