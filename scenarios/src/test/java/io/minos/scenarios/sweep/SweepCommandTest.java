@@ -411,6 +411,18 @@ class SweepCommandTest {
 
     @ParameterizedTest
     @Tag("programs")
+    @CsvSource({"respond-first, 1", "count-after-sync, 1", "correct, 0"})
+    void power_cuts_find_such_a_response_too(String order, int exitCode) {
+        assumeRecorder();
+        String scenario = "src/test/testdata/sweep/power-cuts.yaml";
+
+        assertThat(minos("run", scenario, "--set", "order=" + order, "--seed", 1, "--out", directory))
+                .as(printed)
+                .isEqualTo(exitCode);
+    }
+
+    @ParameterizedTest
+    @Tag("programs")
     @CsvSource({"sweep, correct", "run, never-sync"})
     void a_log_outside_the_data_directory_is_named_and_decides_nothing(String command, String order) {
         assertThat(loggingStore(command, order, "../wal")).as(printed).isEqualTo(2);

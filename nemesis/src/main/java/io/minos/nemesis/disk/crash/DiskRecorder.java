@@ -40,6 +40,7 @@ final class DiskRecorder {
      * @param directory as the node sees it, without symbolic links
      * @param volumes the directories that are recorded: that one, or some below it
      * @param wrap puts a command where the directory is visible
+     * @param slowsSyncs whether some syncs take long, so that a crash can be placed within them afterwards
      * @param events is called by a thread of its own; writes and syncs may come as late as {@link #finish}
      */
     DiskRecorder(
@@ -47,6 +48,7 @@ final class DiskRecorder {
             Path directory,
             List<Path> volumes,
             UnaryOperator<List<String>> wrap,
+            boolean slowsSyncs,
             Consumer<DiskEvent> events,
             Optional<FileWatch> watch)
             throws IOException {
@@ -64,8 +66,7 @@ final class DiskRecorder {
         builder.environment().put("LC_ALL", "C");
         recorder = builder.start();
         ProcessorMeter.assign(recorder, ProcessorMeter.Role.RECORDERS);
-        recorder.getOutputStream().write((pid + "\n").getBytes(StandardCharsets.US_ASCII));
-        recorder.getOutputStream().flush();
+        send(pid + (slowsSyncs ? " 1" : " 0"));
         reading = new FutureTask<>(() -> {
             try (var in = new DataInputStream(new BufferedInputStream(recorder.getInputStream(), 1 << 16))) {
                 while (true) {
@@ -115,14 +116,22 @@ final class DiskRecorder {
         return recorder.isAlive();
     }
 
-    /** From now on no sync of the node ends. */
-    void holdSyncs() {
+    /**
+     * From now on no sync of the node ends.
+     *
+     * @param passesBegun whether those that are under way end first
+     */
+    void holdSyncs(boolean passesBegun) {
         try {
-            recorder.getOutputStream().write('\n');
-            recorder.getOutputStream().flush();
+            send(passesBegun ? "pass" : "hold");
         } catch (IOException ended) {
             // The recorder ends with its node, which then has no sync to hold.
         }
+    }
+
+    private void send(String line) throws IOException {
+        recorder.getOutputStream().write((line + "\n").getBytes(StandardCharsets.US_ASCII));
+        recorder.getOutputStream().flush();
     }
 
     /** Returns when all events have been delivered. The node must have ended. */

@@ -114,7 +114,14 @@ public final class RecordedDisk {
 
     public synchronized void started(long pid) throws IOException {
         if (recording) {
-            recorder = new DiskRecorder(pid, paths.data(node), paths.volumes(node), disks::wrap, this::accept, watch);
+            recorder = new DiskRecorder(
+                    pid, paths.data(node), paths.volumes(node), disks::wrap, hasJournal(), this::accept, watch);
+        }
+    }
+
+    private boolean hasJournal() {
+        synchronized (lock) {
+            return journal != null;
         }
     }
 
@@ -189,10 +196,14 @@ public final class RecordedDisk {
         return new CrashDraw(cache, System.nanoTime(), state, posix, random).draw();
     }
 
-    /** Lets no sync of the running node end, as the beginning of a power cut. */
-    public synchronized void holdSyncs() {
+    /**
+     * Lets no sync of the running node end, as the beginning of a power cut.
+     *
+     * @param passesBegun whether those that are under way end first
+     */
+    public synchronized void holdSyncs(boolean passesBegun) {
         if (recorder != null) {
-            recorder.holdSyncs();
+            recorder.holdSyncs(passesBegun);
         }
     }
 

@@ -64,6 +64,7 @@ public final class PowerCut implements Fault {
                     """);
 
     private static final int SET_UP_AT_RISK_ONE_IN = 4;
+    private static final int SLOW_SYNC_MILLIS = 50;
     private static final int LAST_SYNC_MILLIS = 100;
     private static final Duration RECOVERS_WITHIN = Duration.ofSeconds(10);
     private static final String WRITTEN = "power-cut-written";
@@ -131,12 +132,15 @@ public final class PowerCut implements Fault {
     }
 
     /**
-     * A node's last syncs are slow, so a response that does not wait for its sync reaches the client. A power cut that
-     * is aimed at a trigger or an I/O point comes at once.
+     * A node's last sync never ends, so a response that does not wait for it reaches the client. The sync before it is
+     * slow, so writes arrive that it does not save. A power cut that is aimed at a trigger or an I/O point comes at once.
      */
     private void holdSyncs(RecordedDisks recorded) {
-        targets.forEach(node -> recorded.of(node).holdSyncs());
-        if (!isAimed) Deadline.pause(LAST_SYNC_MILLIS);
+        targets.forEach(node -> recorded.of(node).holdSyncs(false));
+        if (isAimed) return;
+        Deadline.pause(SLOW_SYNC_MILLIS);
+        targets.forEach(node -> recorded.of(node).holdSyncs(true));
+        Deadline.pause(LAST_SYNC_MILLIS);
     }
 
     private void shutDown(Devices devices, Attempts attempts) {

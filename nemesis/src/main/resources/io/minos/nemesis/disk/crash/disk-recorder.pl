@@ -4,7 +4,8 @@
 #
 # Arguments: the architecture, the directories for file-watch.pl if that script comes before this one, the directory,
 # and its parts to report, which may be itself. Without a directory it prints the calls to filter.
-# Input: a line with the pid, and another line when the power fails. It ends with its input.
+# Input: a line with the pid, and with 1 if some syncs are to be slow. After any further line no sync ends, except that
+# the line `pass` ends those that are under way. It ends with its input.
 # DiskEvent.java describes the output.
 use strict;
 
@@ -529,10 +530,11 @@ sub on_msync {
 # Each kind of file gets a pair for about a tenth of the time, and all kinds together for a fifth.
 my @SLOW_NANOS = map { $_ * 1_000_000 } 5, 20, 2, 10, 40;
 my ($SLOW_ONE_IN, $BURST_NANOS) = (5, 1_000_000_000);
-my (%kinds, %next_pair, %second_nanos, $pairs, $paid_until);
+my ($slows_syncs, %kinds, %next_pair, %second_nanos, $pairs, $paid_until);
 
 sub sync_nanos {
     my ($path, $now) = @_;
+    return 0 unless $slows_syncs;
     %kinds = () if keys %kinds > 1000;
     my $kind = $kinds{$path} //= $path =~ s/[[:xdigit:]]*\d[[:xdigit:]]*//gr;
     return delete $second_nanos{$kind} if $second_nanos{$kind};
@@ -606,7 +608,8 @@ if (!defined $root) {
 $0 = 'minos-disk-recorder';
 chdir '/proc' or die "/proc: $!\n";
 $SIG{INT} = $SIG{HUP} = $SIG{TERM} = $SIG{QUIT} = 'IGNORE';
-my $listener = take_listener(0 + (<STDIN> // exit));
+(my $pid, $slows_syncs) = split ' ', <STDIN> // exit;
+my $listener = take_listener($pid);
 syscall $IOCTL, $listener, $SET_FLAGS, 1;    # Linux 6.6 then switches to this process without the scheduler
 my $polled = pack '(l s s)2', $listener, 1, 0, 0, 1, 0;
 my $only_a_call = pack '(l s s)2', $listener, 1, 1, 0, 1, 0;
@@ -626,6 +629,7 @@ while (1) {
         last if $calls & 0x10;    # POLLHUP
         if ($input) {
             sysread STDIN, my $line, $PAGE or last;
+            end_syncs($listener, $WHOLE) if $line =~ /pass/;
             $powerless = now() + $POWERLESS_NANOS;
             next;
         }
