@@ -9,9 +9,12 @@ import io.minos.nemesis.threads.ProcessorMeter;
 import io.minos.scenarios.logs.LastError;
 import io.minos.scenarios.scenario.maelstrom.ErrorCode;
 import io.minos.scenarios.scenario.maelstrom.Message;
+import io.minos.scenarios.scenario.maelstrom.MessageChannel;
+import io.minos.scenarios.scenario.maelstrom.ProgramConnection;
 import io.minos.scenarios.scenario.maelstrom.TalkingProgram;
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -32,14 +35,14 @@ final class Adapter implements Closeable {
     private final String node;
     private final String client;
     private final Path log;
-    private final TalkingProgram program;
+    private final MessageChannel program;
     private long asked;
     private boolean silent;
     private volatile boolean killed;
     /** They are listed beforehand, since that takes longer than a request. */
     private List<ProcessHandle> processes = List.of();
 
-    private Adapter(String node, String client, Path log, TalkingProgram program) {
+    private Adapter(String node, String client, Path log, MessageChannel program) {
         this.node = node;
         this.client = client;
         this.log = log;
@@ -57,12 +60,24 @@ final class Adapter implements Closeable {
             throws IOException {
         TalkingProgram program = TalkingProgram.start(command, log);
         ProcessorMeter.assign(program.process(), ProcessorMeter.Role.ADAPTERS);
+        Adapter adapter = begin(program, log, node, client, nodes);
+        ProcessHandle root = program.process().toHandle();
+        adapter.processes = Stream.concat(ProcFs.descendants(root).stream(), Stream.of(root))
+                .toList();
+        return adapter;
+    }
+
+    /** Does the same with an adapter that is the node, and that all clients share. */
+    static Adapter connect(InetSocketAddress address, Path log, String node, String client) throws IOException {
+        var resolved = new InetSocketAddress(NodeValues.host(address), address.getPort());
+        return begin(ProgramConnection.open(resolved, BEGINS_WITHIN), log, node, client, List.of(node));
+    }
+
+    private static Adapter begin(MessageChannel program, Path log, String node, String client, List<String> nodes)
+            throws IOException {
         var adapter = new Adapter(node, client, log, program);
         try {
             adapter.ask(init(node, nodes), BEGINS_WITHIN);
-            ProcessHandle root = adapter.program.process().toHandle();
-            adapter.processes = Stream.concat(ProcFs.descendants(root).stream(), Stream.of(root))
-                    .toList();
             return adapter;
         } catch (Unanswered e) {
             adapter.close();
@@ -151,10 +166,11 @@ final class Adapter implements Closeable {
                 "the adapter of " + node + " " + what + "; its log " + log + " says last: " + LastError.of(log));
     }
 
-    /** Kills its processes, from any thread. It must still be closed. */
+    /** Kills its processes or ends its connection, from any thread. It must still be closed. */
     void kill() {
         killed = true;
         processes.forEach(ProcessHandle::destroyForcibly);
+        program.kill();
     }
 
     boolean isUsable() {

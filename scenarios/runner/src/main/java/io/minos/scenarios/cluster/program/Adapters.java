@@ -3,6 +3,7 @@ package io.minos.scenarios.cluster.program;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.minos.checker.history.HarnessFailure;
 import io.minos.nemesis.threads.Daemons;
+import io.minos.nemesis.threads.Deadline;
 import io.minos.reports.text.NextCommands;
 import io.minos.scenarios.scenario.Programs;
 import io.minos.scenarios.scenario.maelstrom.Message;
@@ -27,10 +28,15 @@ import java.util.stream.Collectors;
 
 /** The adapters of a cluster: as many for each entrance as clients ask there at a time. Thread-safe. */
 final class Adapters implements Closeable {
-    /** Clients try again much sooner, and an adapter that begins by connecting to a dead node costs what it takes to start one. */
-    private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /**
+     * Clients try again at once, and an adapter that begins by connecting to a dead node costs a whole start. So the
+     * rest after a failed start is this many times as long as that start took.
+     */
+    private static final int REST_FACTOR = 4;
 
-    private record Failure(long nanos, String reason) {}
+    private static final long REST_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
+
+    private record Failure(Deadline rest, String reason) {}
 
     private final Programs programs;
     private final Path directory;
@@ -42,7 +48,7 @@ final class Adapters implements Closeable {
     private volatile boolean closed;
     private volatile Optional<Duration> lastStart = Optional.empty();
 
-    /** @param directory for their logs, one for each node */
+    /** @param directory for their logs, one for each node; the nodes' own logs are beside it */
     Adapters(Programs programs, Path directory) throws IOException {
         this.programs = programs;
         this.directory = Files.createDirectories(directory);
@@ -62,13 +68,17 @@ final class Adapters implements Closeable {
             end(adapter);
         }
         Failure last = failures.get(entrance);
-        if (last != null && System.nanoTime() - last.nanos() < REST_NANOS) {
+        if (last != null && !last.rest().hasPassed()) {
             throw new IOException(last.reason());
         }
+        long startNanos = System.nanoTime();
         try {
-            return started(node, entrance);
+            Adapter adapter = started(node, entrance);
+            lastStart = Optional.of(Duration.ofNanos(System.nanoTime() - startNanos));
+            return adapter;
         } catch (IOException e) {
-            failures.put(entrance, new Failure(System.nanoTime(), e.getMessage()));
+            long restNanos = Math.min(REST_NANOS_MAX, REST_FACTOR * (System.nanoTime() - startNanos));
+            failures.put(entrance, new Failure(Deadline.after(Duration.ofNanos(restNanos)), e.getMessage()));
             throw e;
         }
     }
@@ -82,19 +92,18 @@ final class Adapters implements Closeable {
     }
 
     private Adapter started(NodePlace node, InetSocketAddress entrance) throws IOException {
-        List<String> command = programs.traits().contains(ClusterTrait.EMBEDDED)
-                ? EmbeddedRelay.client(entrance)
-                : programs.loggedCommand(
-                        programs.ofRole(node.name(), "adapter").orElse(programs.adapter()),
-                        NodeValues.ofAdapter(node, entrance, settings));
-        long startNanos = System.nanoTime();
-        Adapter adapter = Adapter.start(
-                command,
-                log(node.name()),
-                node.name(),
-                "c" + clients.incrementAndGet(),
-                NodeValues.tier(node, node.name()));
-        lastStart = Optional.of(Duration.ofNanos(System.nanoTime() - startNanos));
+        String name = node.name();
+        String client = "c" + clients.incrementAndGet();
+        Adapter adapter = isEmbedded()
+                ? Adapter.connect(entrance, log(name), name, client)
+                : Adapter.start(
+                        programs.loggedCommand(
+                                programs.ofRole(name, "adapter").orElse(programs.adapter()),
+                                NodeValues.ofAdapter(node, entrance, settings)),
+                        log(name),
+                        name,
+                        client,
+                        NodeValues.tier(node, name));
         all.add(adapter);
         if (closed) {
             end(adapter);
@@ -111,7 +120,7 @@ final class Adapters implements Closeable {
                         .asking(1)
                         .line(),
                 new Message("c1", name, request).asking(2).line());
-        List<String> words = programs.traits().contains(ClusterTrait.EMBEDDED)
+        List<String> words = isEmbedded()
                 ? EmbeddedRelay.client(address)
                 : programs.ofRole(name, "adapter")
                         .orElse(programs.adapter())
@@ -145,7 +154,11 @@ final class Adapters implements Closeable {
     }
 
     private Path log(String node) {
-        return directory.resolve(node + ".log");
+        return (isEmbedded() ? directory.resolveSibling("") : directory).resolve(node + ".log");
+    }
+
+    private boolean isEmbedded() {
+        return programs.traits().contains(ClusterTrait.EMBEDDED);
     }
 
     HarnessFailure complaint(String node, String what) {

@@ -13,11 +13,19 @@ final class EmbeddedRelay {
 
     /** Returns the command of the node: the adapter, whose standard input and output are served at the address. */
     static List<String> node(InetSocketAddress address, List<String> adapter) {
-        return Stream.concat(client(address).stream(), adapter.stream()).toList();
+        return Stream.concat(
+                        Stream.of("sh", "-c", "exec perl -e \"$0\" \"$@\"", SCRIPT, NodeValues.text(address)),
+                        adapter.stream())
+                .toList();
     }
 
-    /** Returns the command that stands in for one client's adapter. */
+    /** Returns a command by which a person can send requests to the node, and which prints each response. */
     static List<String> client(InetSocketAddress address) {
-        return List.of("sh", "-c", "exec perl -e \"$0\" \"$@\"", SCRIPT, NodeValues.text(address));
+        return List.of(
+                "perl",
+                "-MIO::Socket::INET",
+                "-e",
+                "$node = IO::Socket::INET->new(shift) or die $!; print $node $_ and print scalar <$node> while <>",
+                NodeValues.text(address));
     }
 }

@@ -1,32 +1,29 @@
 # Carries messages, one a line, between Minos's clients and an adapter that is itself the node.
-# With HOST:PORT and a command, it becomes that command, and a child serves its input and output at the address.
-# With HOST:PORT alone, it connects its own input and output to that address.
+# It takes HOST:PORT and a command. It becomes that command, and a child serves its input and output at the address.
 use strict;
-use Fcntl qw(F_SETFD);
+use Fcntl qw(F_SETFD F_SETFL O_NONBLOCK);
 use IO::Select;
-use IO::Socket::INET;
-use Socket qw(IPPROTO_TCP TCP_NODELAY);
+use Socket qw(AF_INET IPPROTO_TCP SOCK_STREAM SOL_SOCKET SO_REUSEADDR TCP_NODELAY inet_aton pack_sockaddr_in);
 
 my ($address, @command) = @ARGV;
-my ($listener, $requests, $responses, %unread, %unsent, %client);
-if (@command) {
-    $listener = IO::Socket::INET->new(LocalAddr => $address, Listen => 256, ReuseAddr => 1) or die "$address: $!\n";
-    pipe(my $input, $requests) and pipe($responses, my $output) or die "pipe: $!\n";
-    if (fork // die "fork: $!\n") {
-        # Minos may end the relay first. The adapter keeps the relay's ends of both pipes open, because it would
-        # otherwise fail on a closed pipe just before its own end, and its log would show a crash.
-        fcntl $_, F_SETFD, 0 or die "fcntl: $!\n" for $requests, $responses;
-        open(STDIN, '<&', $input) and open(STDOUT, '>&', $output) and exec @command;
-        die "cannot run $command[0]: $!\n";
-    }
-    close $input;
-    close $output;
-} else {
-    $requests = $responses = IO::Socket::INET->new($address) or die "$address: $!\n";
+my ($host, $port) = split /:/, $address;
+my ($listener, $requests, $responses, $input, $output, %unread, %unsent, %client);
+my $EAGAIN = 11;
+socket($listener, AF_INET, SOCK_STREAM, 0) and setsockopt($listener, SOL_SOCKET, SO_REUSEADDR, 1)
+    and bind($listener, pack_sockaddr_in($port, inet_aton($host))) and listen($listener, 256) or die "$address: $!\n";
+pipe($input, $requests) and pipe($responses, $output) or die "pipe: $!\n";
+if (fork // die "fork: $!\n") {
+    # Minos may end the relay first. The adapter keeps the relay's ends of both pipes open, because it would
+    # otherwise fail on a closed pipe just before its own end, and its log would show a crash.
+    fcntl $_, F_SETFD, 0 or die "fcntl: $!\n" for $requests, $responses;
+    open(STDIN, '<&', $input) and open(STDOUT, '>&', $output) and exec @command;
+    die "cannot run $command[0]: $!\n";
 }
+close $input;
+close $output;
 local $SIG{PIPE} = 'IGNORE';
-$requests->blocking(0);
-my ($readers, $writers) = (IO::Select->new($responses, $listener // \*STDIN), IO::Select->new);
+fcntl $requests, F_SETFL, O_NONBLOCK;
+my ($readers, $writers) = (IO::Select->new($responses, $listener), IO::Select->new);
 
 # A response goes to the client that it names. Any other line goes to all, so that Minos reports it.
 sub receivers {
@@ -35,14 +32,13 @@ sub receivers {
         $client{$1} = $from if $line =~ /"src":"(c\d+)"/;
         return $requests;
     }
-    return \*STDOUT if !$listener;
     return $line =~ /"dest"\s*:\s*"(c\d+)"/ ? $client{$1} // () : values %client;
 }
 
 sub receive {
     my ($from) = @_;
     if (!sysread $from, $unread{$from}, 1 << 16, length($unread{$from} //= '')) {
-        exit if $from == $responses || !$listener;
+        exit if $from == $responses;
         $_->remove($from) for $readers, $writers;
         delete $_->{$from} for \%unread, \%unsent;
         delete @client{grep { $client{$_} == $from } keys %client};
@@ -61,15 +57,15 @@ sub receive {
 while (1) {
     my ($readable, $writable) = IO::Select->select($readers, $writers, undef) or next;
     for my $to (@$writable) {
-        substr $unsent{$to}, 0, syswrite($to, $unsent{$to}) // ($!{EAGAIN} || $!{EINTR} ? 0 : length $unsent{$to}), '';
+        substr $unsent{$to}, 0, syswrite($to, $unsent{$to}) // ($! == $EAGAIN ? 0 : length $unsent{$to}), '';
         $writers->remove($to) if $unsent{$to} eq '';
     }
     for my $from (@$readable) {
-        if (!$listener || $from != $listener) {
+        if ($from != $listener) {
             receive($from);
-        } elsif (my $connection = $listener->accept) {
-            $connection->blocking(0);
-            $connection->setsockopt(IPPROTO_TCP, TCP_NODELAY, 1);
+        } elsif (accept my $connection, $listener) {
+            fcntl $connection, F_SETFL, O_NONBLOCK;
+            setsockopt $connection, IPPROTO_TCP, TCP_NODELAY, 1;
             $readers->add($connection);
         }
     }
