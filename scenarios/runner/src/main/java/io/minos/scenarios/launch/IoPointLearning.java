@@ -159,7 +159,9 @@ public final class IoPointLearning {
             if (!disturbs
                     && fault.includedKinds().stream()
                             .allMatch(kind -> offer.lacks(kind).isEmpty())) {
-                faults.add(activity == IoActivity.START ? fault.with("down", "2s") : fault);
+                // The others write meanwhile, so that the node has to catch up.
+                boolean lags = activity == IoActivity.START && subject.cluster().nodes() > 1;
+                faults.add(lags ? fault.with("down", "2s") : fault);
                 at = at.plus(length).plus(STEP);
             }
         }
