@@ -33,8 +33,9 @@ final class Outlet {
     private static final int TO_NODE = 0x4d4e4f44;
     private static final int TO_PROBE = 0x4d505242;
     private static final Logger log = LoggerFactory.getLogger(Outlet.class);
-    private static final int ATTEMPTS = 10;
-    private static final long REST_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long LISTENS_WITHIN_NANOS = TimeUnit.MILLISECONDS.toNanos(450);
+    private static final long REST_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final int WAITED_PER_REST = 8;
 
     private final EventLoop loop;
     private final IntFunction<InetSocketAddress> ports;
@@ -112,16 +113,18 @@ final class Outlet {
         switch (header.getInt()) {
             case TO_PROBE -> probes.answer(wire, header.getLong(), first);
             case TO_NODE -> lead(wire, ports.apply((int) header.getLong()),
-                    Arrays.copyOfRange(first, HEADER_BYTES, first.length), ATTEMPTS);
+                    Arrays.copyOfRange(first, HEADER_BYTES, first.length), loop.nowNanos());
             default -> wire.close();
         }
     }
 
     /** Whoever dialed was let in already and does not try again by itself, as he would after a refusal: a node that is about to listen has a moment for it. */
-    private void lead(Wire fromToxiproxy, InetSocketAddress node, byte[] first, int attempts) {
+    private void lead(Wire fromToxiproxy, InetSocketAddress node, byte[] first, long sinceNanos) {
         loop.connect(node, toNode -> relay(fromToxiproxy, toNode, first), failure -> {
-            if (attempts > 1) {
-                loop.at(loop.nowNanos() + REST_NANOS, () -> lead(fromToxiproxy, node, first, attempts - 1));
+            long waitedNanos = loop.nowNanos() - sinceNanos;
+            if (waitedNanos < LISTENS_WITHIN_NANOS) {
+                long restNanos = Math.max(REST_NANOS_MIN, waitedNanos / WAITED_PER_REST);
+                loop.at(loop.nowNanos() + restNanos, () -> lead(fromToxiproxy, node, first, sinceNanos));
             } else {
                 log.debug("{} does not accept: {}", node, failure.toString());
                 fromToxiproxy.close();
