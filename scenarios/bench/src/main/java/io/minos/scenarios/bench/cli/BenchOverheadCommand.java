@@ -1,6 +1,7 @@
 package io.minos.scenarios.bench.cli;
 
 import io.minos.scenarios.bench.overhead.OverheadBench;
+import io.minos.scenarios.bench.overhead.OverheadBench.Part;
 import io.minos.scenarios.cli.common.Subcommand;
 import io.minos.scenarios.installation.Launcher;
 import io.minos.scenarios.scenario.RunOptions;
@@ -11,7 +12,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -20,8 +23,8 @@ import picocli.CommandLine.Parameters;
         name = "overhead",
         description = {
             "Measures how long Minos itself makes you wait, and how much heap it needs.",
-            "It runs whole commands, among them the default run, a sweep and a hunt of 150 s, and needs python3. "
-                    + "'minos bench driver' measures the load."
+            "It runs whole commands, among them the default run, a sweep and two hunts of 150 s, and needs python3. "
+                    + "'minos bench driver' measures the load, and 'minos bench grpc' the reference node."
         },
         footer = {"  minos bench overhead", "  minos bench overhead etcd:/opt/etcd/etcd --against ../older/minos"})
 final class BenchOverheadCommand extends Subcommand {
@@ -39,6 +42,13 @@ final class BenchOverheadCommand extends Subcommand {
             paramLabel = "LAUNCHER",
             description = "Also measure the Minos that this launcher starts, in alternating rounds.")
     private List<Path> others = List.of();
+
+    @Option(
+            names = "--only",
+            split = ",",
+            paramLabel = "PART",
+            description = "Measure only some of: commands, runs, node, adapter, hang, sweep, hunt, engine.")
+    private List<Part> parts = List.of(Part.values());
 
     @Option(
             names = "--rounds",
@@ -80,7 +90,9 @@ final class BenchOverheadCommand extends Subcommand {
         StoreProgram program = ENVIRONMENT.program(StoreTarget.parse(target));
         terminal().println((program.name() + " " + program.version()).strip());
         try (var scratch = new ScratchDirectory(out)) {
-            new OverheadBench(launchers, target, load, scratch.path, terminal()::println).run(rounds);
+            Optional<Path> etcd = program.file().filter(any -> program.name().equals("etcd"));
+            new OverheadBench(launchers, target, etcd, load, scratch.path, terminal()::println)
+                    .run(EnumSet.copyOf(parts), rounds);
         }
         return 0;
     }

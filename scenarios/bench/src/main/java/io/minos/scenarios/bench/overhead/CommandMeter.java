@@ -35,20 +35,20 @@ record CommandMeter(Path scratch, Duration timeout) {
         }
     }
 
-    /** The seconds from the start of a run until its load begins, and until it ends. */
-    record Milestones(double load, double end) {}
+    /** The seconds from the start of a run until a phase begins, and until it ends. */
+    record Milestones(double phase, double end) {}
 
-    Milestones milestones(List<String> run, Path history) throws IOException, InterruptedException {
+    Milestones milestones(List<String> run, String phase, Path history) throws IOException, InterruptedException {
         long start = System.nanoTime();
         try (BenchProcess launcher = start(run, Map.of())) {
             boolean running = true;
-            while (running && !hasEntered("load", history)) {
+            while (running && !hasEntered(phase, history)) {
                 running = goesOn(launcher.process(), start + timeout.toNanos());
             }
-            long load = System.nanoTime();
+            long entered = System.nanoTime();
             awaitVerdict(launcher, run);
-            if (!running) throw new IOException("the beginning of the load was not seen in " + history);
-            return new Milestones((load - start) / 1e9, (System.nanoTime() - start) / 1e9);
+            if (!running) throw new IOException("the phase " + phase + " was not seen in " + history);
+            return new Milestones((entered - start) / 1e9, (System.nanoTime() - start) / 1e9);
         }
     }
 

@@ -10,13 +10,28 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Measures what Minos adds to a test. */
 public final class OverheadBench {
+    /** A group of rows that can be measured without the others. */
+    public enum Part {
+        COMMANDS,
+        RUNS,
+        NODE,
+        ADAPTER,
+        HANG,
+        SWEEP,
+        HUNT,
+        ENGINE
+    }
+
     private static final int SHORT_LOAD_SECONDS = 3;
     private static final int CHECKS_PER_ROUND = 5;
     private static final Duration PATIENCE = Duration.ofMinutes(10);
@@ -55,14 +70,25 @@ public final class OverheadBench {
             duration: 4s
             """;
 
+    /** The same store, which takes its own lock for good when it has run for {@link #HANGS_AFTER_SECONDS}. */
+    private static final String HANGING_STORE = """
+            import threading
+            threading.Timer(%d, lambda: lock.acquire()).start()
+            exec(open("store.py").read())
+            """;
+
+    private static final int HANGS_AFTER_SECONDS = 3;
+    private static final int RECOVERY_SECONDS = 20;
     private static final int PYTHON_CLIENTS = 3;
     /** It ends before the power cut of {@link #RECORDED} begins. */
     private static final Duration WINDOW = Duration.ofMillis(7_500);
 
     private static final Duration HUNT = Duration.ofSeconds(150);
+    private static final Duration PLAIN_STORM = Duration.ofSeconds(30);
 
     private final Table table;
     private final String target;
+    private final Optional<Path> etcd;
     private final Duration load;
     private final Path scratch;
     private final Path shortRun;
@@ -70,10 +96,20 @@ public final class OverheadBench {
     private final Path project;
     private final CommandMeter meter;
 
-    /** @param load the duration of the load at {@code rate: max} */
-    public OverheadBench(List<Path> launchers, String target, Duration load, Path scratch, Consumer<String> out) {
+    /**
+     * @param etcd the target's program, if that is etcd
+     * @param load the duration of the load at {@code rate: max}
+     */
+    public OverheadBench(
+            List<Path> launchers,
+            String target,
+            Optional<Path> etcd,
+            Duration load,
+            Path scratch,
+            Consumer<String> out) {
         table = new Table(launchers, out);
         this.target = target;
+        this.etcd = etcd;
         this.load = load;
         this.scratch = scratch;
         shortRun = scratch.resolve("short");
@@ -83,25 +119,79 @@ public final class OverheadBench {
     }
 
     /** Prints the median of each measurement for each launcher. */
-    public void run(int rounds) throws IOException, InterruptedException {
-        commands(rounds);
-        runs(rounds);
+    public void run(Set<Part> parts, int rounds) throws IOException, InterruptedException {
+        Path own = table.launchers().getFirst();
+        meter.seconds(List.of(own.toString(), "init", project.toString()));
         Path python = Files.writeString(project.resolve("python-node.yaml"), PYTHON_NODE);
-        table.row(
-                "Throughput of a Python adapter, over that of the same adapter driven directly",
-                rounds,
-                launcher -> adapter(launcher, python));
         var searches = new SearchRows(meter, scratch.resolve("search"));
-        table.row(
-                "Crash states a minute, in a sweep of a small Python store",
-                rounds,
-                launcher -> searches.sweep(launcher, python));
-        table.rows(
-                List.of(
-                        "Effective faults a minute, in a hunt",
-                        "Processor time of Minos over that of the nodes, in that hunt"),
-                1,
-                launcher -> searches.hunt(launcher, target, HUNT));
+        for (Part part : parts) {
+            switch (part) {
+                case COMMANDS -> commands(rounds);
+                case RUNS -> runs(rounds);
+                case NODE -> node(rounds);
+                case ADAPTER ->
+                    table.row(
+                            "Throughput of a Python adapter, over that of the same adapter driven directly",
+                            rounds,
+                            launcher -> adapter(launcher, python));
+                case HANG -> table.row("Seconds from the bound of a hung node to the verdict", 1, this::hang);
+                case SWEEP ->
+                    table.row(
+                            "Crash states a minute, in a sweep of a small Python store",
+                            1,
+                            launcher -> searches.sweep(launcher, python));
+                case HUNT -> hunt(searches);
+                case ENGINE -> {
+                    String sqlite =
+                            own.resolveSibling("examples/sqlite/sqlite.yaml").toString();
+                    table.row(
+                            "Effective faults a minute, in a hunt of SQLite",
+                            1,
+                            launcher -> searches.hunt(launcher, sqlite, HUNT).getFirst());
+                }
+            }
+        }
+    }
+
+    private void hunt(SearchRows searches) throws IOException, InterruptedException {
+        List<String> titles = new ArrayList<>(List.of(
+                "Effective faults a minute, in a hunt",
+                "Processor time of Minos over that of the nodes, in that hunt"));
+        etcd.ifPresent(any -> titles.add("Faults a minute of that hunt, over those of a plain storm"));
+        table.rows(titles, 1, launcher -> {
+            List<Sample> samples = new ArrayList<>(searches.hunt(launcher, "--target=" + target, HUNT));
+            if (etcd.isPresent()) {
+                double hunted = samples.getFirst().value();
+                double plain = plainStorm(etcd.get());
+                samples.add(new Sample(hunted / plain, String.format(Locale.ROOT, "%.0f over %.0f", hunted, plain)));
+            }
+            return samples;
+        });
+    }
+
+    private static double plainStorm(Path program) throws IOException, InterruptedException {
+        Path data = Files.createTempDirectory(Path.of("/dev/shm"), "minos-bench-");
+        try (var storm = new PlainStorm(program, data)) {
+            return storm.faultsPerMinute(PLAIN_STORM);
+        } finally {
+            FileTrees.delete(data);
+        }
+    }
+
+    private Sample hang(String launcher) throws IOException, InterruptedException {
+        Files.writeString(project.resolve("hanging.py"), HANGING_STORE.formatted(HANGS_AFTER_SECONDS));
+        Path scenario = Files.writeString(
+                project.resolve("hanging.yaml"),
+                PYTHON_NODE
+                        .replace("store.py", "hanging.py")
+                        .replace("  nodes: 1\n", "  profile: hanging-profile.yaml\n  nodes: 1\n"));
+        Files.writeString(project.resolve("hanging-profile.yaml"), "time: {recovery: " + RECOVERY_SECONDS + "s}\n");
+        FileTrees.delete(shortRun);
+        CommandMeter.Milestones seconds = meter.milestones(
+                List.of(launcher, "run", scenario.toString(), "--seed", "1", "--out", shortRun.toString()),
+                "recovery",
+                shortRun.resolve(Reports.HISTORY));
+        return new Sample(seconds.end() - seconds.phase() - RECOVERY_SECONDS, "");
     }
 
     private void commands(int rounds) throws IOException, InterruptedException {
@@ -123,9 +213,10 @@ public final class OverheadBench {
                             meter.seconds(emptyJvm)));
         }
         table.row("minos init, over the start of an empty JVM", rounds, launcher -> {
-            FileTrees.delete(project);
+            Path fresh = scratch.resolve("init");
+            FileTrees.delete(fresh);
             return Sample.ofSeconds(
-                    meter.seconds(List.of(launcher, "init", project.toString())), meter.seconds(emptyJvm));
+                    meter.seconds(List.of(launcher, "init", fresh.toString())), meter.seconds(emptyJvm));
         });
     }
 
@@ -146,6 +237,9 @@ public final class OverheadBench {
                         SHORT_LOAD_SECONDS));
         table.row("Processor time to judge and report, over a load at rate max", rounds, this::judging);
         table.row("Peak heap while judging and reporting, in KB for each operation", 1, this::heap);
+    }
+
+    private void node(int rounds) throws IOException, InterruptedException {
         table.rows(
                 List.of(
                         "Processor time of Minos over that of one node, in a short run at rate max",
@@ -159,9 +253,10 @@ public final class OverheadBench {
         FileTrees.delete(shortRun);
         CommandMeter.Milestones seconds = meter.milestones(
                 List.of(launcher, "run", "--seed", "1", "--out", shortRun.toString()),
+                "load",
                 shortRun.resolve(Reports.HISTORY));
         return List.of(
-                new Sample(seconds.load(), ""), new Sample(seconds.end(), ""), new Sample(operations(shortRun), ""));
+                new Sample(seconds.phase(), ""), new Sample(seconds.end(), ""), new Sample(operations(shortRun), ""));
     }
 
     private List<Sample> busyNodes(String launcher) throws IOException, InterruptedException {

@@ -21,11 +21,15 @@ import java.util.stream.Stream;
  * @param out is emptied for each command
  */
 record SearchRows(CommandMeter meter, Path out) {
-    private static final Duration SWEEP = Duration.ofSeconds(15);
+    private static final Duration SWEEP = Duration.ofMinutes(1);
 
-    /** Returns the effective faults a minute, and the processor time of Minos over that of the nodes. */
-    List<Sample> hunt(String launcher, String target, Duration time) throws IOException, InterruptedException {
-        double seconds = perform(launcher, time, "hunt", "--target", target, "--shrink", "0s");
+    /**
+     * Returns the effective faults a minute, and the processor time of Minos over that of the nodes.
+     *
+     * @param subject the argument that names the store
+     */
+    List<Sample> hunt(String launcher, String subject, Duration time) throws IOException, InterruptedException {
+        double seconds = perform(launcher, time, "hunt", subject, "--shrink=0s");
         long faults = 0;
         for (Path run : FileTrees.entries(out.resolve("runs"))) {
             Path result = run.resolve(Reports.RESULT);
