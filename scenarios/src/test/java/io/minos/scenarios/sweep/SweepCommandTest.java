@@ -411,6 +411,30 @@ class SweepCommandTest {
 
     @ParameterizedTest
     @Tag("programs")
+    @CsvSource({"{data}/pid, false", "SHARED/pid, true"})
+    void a_store_that_writes_a_shared_file_gets_only_one_cluster(String pidFile, boolean isAlone) throws IOException {
+        assumeRecorder();
+        Path file = Files.writeString(directory.resolve("store.yaml"), """
+                name: shared-file
+                cluster:
+                  nodes: 1
+                  start: sh -c 'echo $$ > %s; exec python3 %s {host} {port} {data} log correct'
+                  adapter: python3 %s {host} {port}
+                  speaks: [lin-kv, g-set]
+                workloads: [{kind: set}]
+                """.formatted(
+                        pidFile.replace("SHARED", directory.toString()),
+                        Path.of("src/test/testdata/sweep/group_commit.py").toAbsolutePath(),
+                        STORE.toAbsolutePath().resolveSibling("adapter.py")));
+
+        minos("sweep", file, "--states", 1, "--seed", 1, "--out", directory.resolve("out"));
+
+        assertThat(printed).contains("crash state");
+        assertThat(printed.contains("One cluster runs at a time")).as(printed).isEqualTo(isAlone);
+    }
+
+    @ParameterizedTest
+    @Tag("programs")
     @CsvSource({"respond-first, 1", "count-after-sync, 1", "correct, 0"})
     void power_cuts_find_such_a_response_too(String order, int exitCode) {
         assumeRecorder();

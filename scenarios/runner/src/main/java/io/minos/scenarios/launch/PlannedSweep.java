@@ -5,6 +5,7 @@ import io.minos.checker.verdict.Verdict;
 import io.minos.nemesis.fault.FaultKind;
 import io.minos.scenarios.cluster.BypassRestart;
 import io.minos.scenarios.cluster.ClusterSpec;
+import io.minos.scenarios.cluster.capacity.ClusterFootprint;
 import io.minos.scenarios.hunt.draw.ScenarioDraw;
 import io.minos.scenarios.launch.console.Conclusion;
 import io.minos.scenarios.launch.console.FailureLog;
@@ -29,7 +30,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.function.IntPredicate;
 
 /** A recovery sweep that this machine can perform. */
 public record PlannedSweep(RunEnvironment environment, Plan plan, StoreProgram program) {
@@ -68,7 +68,7 @@ public record PlannedSweep(RunEnvironment environment, Plan plan, StoreProgram p
             long seed,
             String again,
             RecoverySweep.Limits limits,
-            IntPredicate jobs,
+            SideBySide jobs,
             PrintWriter terminal) {
         environment.logInto(directory);
         Path recording = directory.resolve(RecoverySweep.RECORDING);
@@ -79,12 +79,14 @@ public record PlannedSweep(RunEnvironment environment, Plan plan, StoreProgram p
             plan.differences().forEach(remark -> Screen.remark(terminal, remark));
         }
         try (var interruption = new Interruption(terminal, () -> "the states so far are in " + directory);
-                var console = new SweepConsole(terminal)) {
+                var console = new SweepConsole(terminal);
+                var footprint = jobs.observe(recording).orElse(null)) {
             ScenarioCopy.write(Files.createDirectories(recording), plan.scenario(), seed);
             return placeCluster(
                     RootlessRun.inherited(spec(recording, seed)),
                     new RecoverySweep(plan, options, limits, environment.baseline(), console),
                     jobs,
+                    Optional.ofNullable(footprint),
                     options,
                     terminal);
         } catch (ScenarioException e) {
@@ -123,7 +125,12 @@ public record PlannedSweep(RunEnvironment environment, Plan plan, StoreProgram p
     }
 
     private int placeCluster(
-            ClusterSpec spec, RecoverySweep sweep, IntPredicate jobs, RunSpec options, PrintWriter terminal)
+            ClusterSpec spec,
+            RecoverySweep sweep,
+            SideBySide jobs,
+            Optional<ClusterFootprint> footprint,
+            RunSpec options,
+            PrintWriter terminal)
             throws Exception {
         if (RootlessRun.isNeededFor(spec.cluster())) {
             return RootlessRun.repeat(
@@ -137,13 +144,15 @@ public record PlannedSweep(RunEnvironment environment, Plan plan, StoreProgram p
             BypassRestart.perform(spec.bypass().map(own::afterBypass).orElse(own), notice -> {}, job);
         });
         var start = new AgedStart(plan.scenario(), options.directory(), Optional.empty(), terminal::println);
+        footprint.ifPresent(seen -> sweep.afterRecording(() -> jobs.decideBy(seen)));
         return start.perform(
                 spec,
                 cluster -> {
+                    footprint.ifPresent(seen -> seen.observe(cluster.capabilities()));
                     int exitCode = sweep.perform(cluster).exitCode();
                     sweep.conclude();
                     return exitCode;
                 },
-                again -> placeCluster(again, sweep, jobs, options, terminal));
+                again -> placeCluster(again, sweep, jobs, footprint, options, terminal));
     }
 }

@@ -22,8 +22,8 @@ import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 
 /**
- * Decides whether several clusters of one store may run at once. As the runner of a shrink, it observes the first
- * run, and allows further clusters while processors are idle if that run has kept to its own ports and directories.
+ * Decides whether several clusters of one store may run at once. It observes the first run of a shrink or a sweep,
+ * and allows further clusters while processors are idle if that run has kept to its own ports and directories.
  */
 public final class SideBySide implements ScenarioRunner, IntPredicate {
     private static final int JOBS_MAX = 32;
@@ -68,11 +68,20 @@ public final class SideBySide implements ScenarioRunner, IntPredicate {
         }
         try (var footprint = new ClusterFootprint(directory)) {
             Judgement judgement = runs.run(file, directory, end, Optional.of(footprint));
-            footprint
-                    .objection()
-                    .ifPresentOrElse(why -> notices.accept(whyAlone(why, environment)), () -> keepsApart = true);
+            decideBy(footprint);
             return judgement;
         }
+    }
+
+    /** Returns the observer of a sweep's recorded run, unless there is nothing to decide. The caller closes it. */
+    Optional<ClusterFootprint> observe(Path run) {
+        return observes.getAndSet(false) ? Optional.of(new ClusterFootprint(run)) : Optional.empty();
+    }
+
+    void decideBy(ClusterFootprint footprint) {
+        footprint
+                .objection()
+                .ifPresentOrElse(why -> notices.accept(whyAlone(why, environment)), () -> keepsApart = true);
     }
 
     @Override

@@ -109,6 +109,7 @@ public final class RecoverySweep {
     private final Display display;
     private IntPredicate allowsBeside = running -> false;
     private FurtherClusters further = (run, seed, job) -> {};
+    private Runnable afterRecording = () -> {};
     private BooleanSupplier isTimeUp = () -> false;
     private Predicate<String> isKnown = id -> false;
     private Optional<SweepResult> ended = Optional.empty();
@@ -157,7 +158,9 @@ public final class RecoverySweep {
                     .write(directory, unswept.verdict().name(), exitCode, NOT_SWEPT, display::print);
             return baseline.verdict(unswept);
         }
-        return sweep(trial, recording(trial, run), recorded, Duration.ofNanos(System.nanoTime() - startNanos));
+        Recording recording = recording(trial, run);
+        afterRecording.run();
+        return sweep(trial, recording, recorded, Duration.ofNanos(System.nanoTime() - startNanos));
     }
 
     private boolean hasNewViolation(Judgement recorded) {
@@ -174,6 +177,11 @@ public final class RecoverySweep {
     public void addClusters(IntPredicate allows, FurtherClusters clusters) {
         allowsBeside = allows;
         further = clusters;
+    }
+
+    /** Sets what is done between the recorded run and the first crash state. */
+    public void afterRecording(Runnable step) {
+        afterRecording = step;
     }
 
     /** Sets a further reason to end the recorded load, and to begin no more states. */

@@ -83,8 +83,8 @@ public final class SweepCommand extends StoreCommand {
     @Option(
             names = "--jobs",
             paramLabel = "N",
-            description = "Run this many clusters at once, up to 32. Each records a run of its own (default: 1, and "
-                    + "for a built-in --target one more while a processor is idle).")
+            description = "Run this many clusters at once, up to 32. Each records a run of its own (default: one more "
+                    + "while a processor is idle, if the nodes keep to their own ports and directories).")
     private @Nullable Integer jobs;
 
     @Option(names = "--seed", paramLabel = "SEED", description = "Seed of the load and the states (default: random).")
