@@ -17,6 +17,11 @@ final class Backoff {
         return new Backoff(Duration.ofMillis(5), Duration.ofMillis(ProbeClient.REST_MILLIS));
     }
 
+    /** Each attempt reads all data of every node, and adds it to the history. */
+    static Backoff ofComparisons() {
+        return new Backoff(Duration.ofMillis(ProbeClient.REST_MILLIS), Duration.ofSeconds(1));
+    }
+
     /** A start is costly, and a node that has failed many will hardly manage the next one. */
     static Backoff ofStarts() {
         return new Backoff(Duration.ofMillis(100), Duration.ofSeconds(1));

@@ -39,7 +39,6 @@ public final class FinalState implements LoadDriver {
     public static final Duration LEASES_END_WITHIN = Duration.ofSeconds(10);
 
     public static final long LOOK_MILLIS = 250;
-    private static final long REREAD_MILLIS = 1_000;
     private static final int BALLAST_READERS_PER_NODE = 2;
 
     private final SystemUnderTest system;
@@ -238,7 +237,7 @@ public final class FinalState implements LoadDriver {
     }
 
     private void awaitAgreement(Map<String, Map<String, Answer>> states) throws InterruptedException {
-        long restMillis = ProbeClient.REST_MILLIS;
+        var backoff = Backoff.ofComparisons();
         Deadline alikeDeadline = Deadline.after(ALIKE_WITHIN);
         states.values().removeIf(this::agree);
         nodesDiffer |= linearizable
@@ -246,8 +245,7 @@ public final class FinalState implements LoadDriver {
                         .removeIf(state ->
                                 LastingDifference.isShown(state.getValue().keySet(), state.getKey(), this::readOnce));
         for (boolean last = false; !states.isEmpty() && !last; states.values().removeIf(this::agree)) {
-            Thread.sleep(restMillis);
-            restMillis = Math.min(REREAD_MILLIS, 2 * restMillis);
+            Thread.sleep(backoff.next());
             last = alikeDeadline.hasPassed();
             states.forEach((prefix, byNode) -> byNode.replaceAll((node, before) ->
                     readOnce(node, new Operation.FinalRead(prefix, true)).orElse(before)));
