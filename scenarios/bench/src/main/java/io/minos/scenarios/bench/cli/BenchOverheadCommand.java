@@ -47,7 +47,8 @@ final class BenchOverheadCommand extends Subcommand {
             names = "--only",
             split = ",",
             paramLabel = "PART",
-            description = "Measure only some of: commands, runs, node, adapter, hang, sweep, hunt, engine.")
+            description = "Measure only some of: commands (short ones), runs, node (under the recorder and the "
+                    + "tracer), adapter, hang, sweep, hunt, engine (a hunt of SQLite). Each takes up to four minutes.")
     private List<Part> parts = List.of(Part.values());
 
     @Option(

@@ -123,6 +123,7 @@ public final class OverheadBench {
         Path own = table.launchers().getFirst();
         meter.seconds(List.of(own.toString(), "init", project.toString()));
         Path python = Files.writeString(project.resolve("python-node.yaml"), PYTHON_NODE);
+        table.out().accept("Below each title stands its figure, and then what that was computed from.");
         var searches = new SearchRows(meter, scratch.resolve("search"));
         for (Part part : parts) {
             switch (part) {
