@@ -273,7 +273,8 @@ class NodeProcess {
             return logged;
         }
         String status = "exit status " + process.root().exitValue();
-        List<String> left = endRest(process);
+        // Minos's own helpers, such as the relay of an embedded adapter, are no mistake of the user's.
+        List<String> left = endRest(process).stream().filter(one -> !one.startsWith("minos-")).toList();
         return status + ", " + logged
                 + (left.isEmpty() ? "" : "; it left " + String.join(", ", left) + " behind (a wrapper has to stay as long as its node)");
     }

@@ -213,6 +213,18 @@ public class ClusterShapesTest {
                 """.formatted(database));
     }
 
+    @Test
+    @Tag("programs")
+    void an_embedded_engine_that_cannot_start_is_not_blamed_for_the_relay() throws IOException {
+        assumePython();
+        String printed = run(255, """
+                cluster: {embedded: true, adapter: "python3 'EXAMPLES/sqlite/adapter.py' {data}/missing/db FULL"}
+                workloads: [{kind: register}]
+                """);
+
+        assertThat(printed).contains("unable to open database file").doesNotContain("behind");
+    }
+
     @ParameterizedTest
     @CsvSource({"sqlite, 1, 0", "patroni, 3, 3", "valkey-cluster, 6, 0"})
     void the_examples_have_their_nodes_and_backends(String name, int nodes, int backends) {

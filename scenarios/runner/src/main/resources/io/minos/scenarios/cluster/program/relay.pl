@@ -19,6 +19,7 @@ if (fork // die "fork: $!\n") {
     open(STDIN, '<&', $input) and open(STDOUT, '>&', $output) and exec @command;
     die "cannot run $command[0]: $!\n";
 }
+$0 = 'minos-relay';
 close $input;
 close $output;
 local $SIG{PIPE} = 'IGNORE';
