@@ -33,10 +33,10 @@ final class StopReasons {
 
     private static final Pattern WORDS = Pattern.compile("\\b[A-Za-z]{2,40}(?:[:,]? [A-Za-z]{1,40}\\b){1,12}");
     private static final String FULL_DISK = "it could not write to its full disk";
-    /** SQLite reports a failed sync or open in these words, whichever error the system has given. */
-    private static final String OF_SQLITE = "(?i:disk I/O error|unable to open database file)";
+    /** Many stores embed SQLite, which reports a failed sync or open in these words, whatever the system's error. */
+    private static final String ANY_DISK_ERROR = "(?i:disk I/O error|unable to open database file)";
 
-    private static final String IO_ERROR = "(?i:input/output error)|EIO|" + OF_SQLITE;
+    private static final String IO_ERROR = "(?i:input/output error)|EIO|" + ANY_DISK_ERROR;
 
     /** A runtime raises these for a mistake in the program, and quotes the program's identifiers in them. */
     private static final Pattern PROGRAMMING_ERROR =
@@ -54,7 +54,7 @@ final class StopReasons {
     private static final List<Reason> OF_SYSTEM = List.of(
             new Reason(
                     Set.of(FILLS_DISK),
-                    error("(?i:no space left on device|database or disk is full)|ENOSPC|" + OF_SQLITE),
+                    error("(?i:no space left on device|database or disk is full)|ENOSPC|" + ANY_DISK_ERROR),
                     FULL_DISK),
             new Reason(Set.of(FAILS_DISK), error(IO_ERROR), "a node must stop when its disk fails"),
             // Some kernels, such as Linux 6.12, answer a write to such a disk with EIO.
