@@ -216,13 +216,20 @@ public class ClusterShapesTest {
     @Test
     @Tag("programs")
     void an_embedded_engine_that_cannot_start_is_not_blamed_for_the_relay() throws IOException {
-        assumePython();
+        // The relay is stopped, since it might otherwise end by itself before Minos looks for it.
+        Files.writeString(directory.resolve("engine.sh"), """
+                read -r init
+                read -r relay < /proc/$$/task/$$/children
+                kill -STOP $relay && echo 'cannot open the database' >&2
+                exit 1
+                """);
+
         String printed = run(255, """
-                cluster: {embedded: true, adapter: "python3 'EXAMPLES/sqlite/adapter.py' {data}/missing/db FULL"}
+                cluster: {embedded: true, adapter: sh engine.sh}
                 workloads: [{kind: register}]
                 """);
 
-        assertThat(printed).contains("unable to open database file").doesNotContain("behind");
+        assertThat(printed).contains("cannot open the database").doesNotContain("behind");
     }
 
     @ParameterizedTest
