@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** Exchanges messages with a program, one a line. Thread-safe. */
 public abstract sealed class MessageChannel implements Closeable permits ProgramConnection, TalkingProgram {
     private static final int LINE_BYTES_MAX = 16 << 20;
-    /** A program that says more than anybody takes has to wait. */
+    /** A program blocks when this many of its lines are unread. */
     private static final int UNREAD_MAX = 64;
 
     private static final int SHOWN_MAX = 120;
@@ -113,11 +113,11 @@ public abstract sealed class MessageChannel implements Closeable permits Program
     }
 
     /**
-     * The next message that it says.
+     * Returns the program's next message.
      *
-     * @return empty: it says nothing in this time
-     * @throws EOFException it will never say anything again
-     * @throws IllegalArgumentException it said something else; the message says what, for a person
+     * @return empty if it prints nothing in this time
+     * @throws EOFException if its output has ended
+     * @throws IllegalArgumentException if the line is no message
      */
     public Optional<Message> next(Duration within) throws IOException {
         return next(within, Message::parse);
@@ -130,7 +130,7 @@ public abstract sealed class MessageChannel implements Closeable permits Program
         if (line == null) {
             return Optional.empty();
         } else if (line.equals(END)) {
-            lines.offer(END); // whoever asks again is told the same
+            lines.offer(END); // Later calls must see the end too.
             throw new EOFException(ending());
         } else if (line.equals(TOO_LONG)) {
             throw new IllegalArgumentException(
@@ -153,9 +153,9 @@ public abstract sealed class MessageChannel implements Closeable permits Program
         try (output) {
             readLines(output);
         } catch (IOException e) {
-            // closed, which is an end as well
+            // A closed stream has ended too.
         } catch (InterruptedException e) {
-            return; // nobody asks any more
+            return; // The channel has been closed.
         }
         tellEnd();
     }
@@ -192,7 +192,7 @@ public abstract sealed class MessageChannel implements Closeable permits Program
         try {
             lines.put(END);
         } catch (InterruptedException e) {
-            // nobody asks any more
+            // The channel has been closed.
         }
     }
 

@@ -6,7 +6,7 @@ import java.net.Proxy;
 import java.net.Socket;
 import java.time.Duration;
 
-/** A connection to a program that runs already, and whose input and output are served at an address. Thread-safe. */
+/** A TCP connection to the input and output of a running program, such as an embedded adapter. Thread-safe. */
 public final class ProgramConnection extends MessageChannel {
     private final Socket socket;
 
